@@ -98,8 +98,16 @@ export const untestedIn = (batches: readonly FinishedBatch[]): number =>
   batches.reduce((sum, { untested = 0 }) => sum + untested, 0);
 
 const smallestPlanSchema = z.object({
-  /** Which of the seed's faults it has, and which milliseconds and operations of the load. */
-  cut: z.object({ faults: z.array(whole), ...span, operations: z.array(replayedSchema).optional() }),
+  /** Which of the seed's faults it has, and which milliseconds and operations of the load: see `Reduction`. */
+  cut: z.object({
+    faults: z.array(whole),
+    ...span,
+    operations: z.array(replayedSchema).optional(),
+    overlaps: z.enum(["together", "in-turn"]).optional(),
+    delayMs: span.to.optional(),
+    losesFirstTo: z.enum(["clients", "nodes"]).optional(),
+    resetsOnly: z.string().optional(),
+  }),
   /** The length of the load, before and after. */
   loadMs: z.tuple([span.to, span.to]),
   /** Number of runs that the search has made. */
@@ -110,6 +118,8 @@ const smallestPlanSchema = z.object({
   failed: whole,
   failedOtherwise: whole,
   unjudged: whole,
+  /** Number of new runs of other plans, which did not fail more often. */
+  otherRuns: whole.optional(),
   /** True when fewer runs were made than wanted. */
   isCutShort: z.boolean(),
   /** False when no run but the first has failed. Then there is no folder beside that one. */

@@ -1,16 +1,20 @@
 /**
  * Minimises a failure on real processes: plays the cuts of the search (shared/scenario/smaller), and then measures how
- * often the smallest one fails.
+ * often the smallest one fails. If it does not always, steadier and larger ones are measured too.
  *
  * The runs that chose a reduction have failed by definition, so the rate is measured with new ones. The search leaves them
  * their share of the budget and of the time.
  */
 import { clientOf } from "../../shared/kinds/dialects.ts";
+import type { Mutable } from "../../shared/mutable.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import { type Seen, seenIn } from "../../shared/scenario/smaller/operations.ts";
-import { type Reduction, Reducible } from "../../shared/scenario/smaller/reduction.ts";
+import { type Contender, leaderOf, nextOf, rivalsOf } from "../../shared/scenario/smaller/contest.ts";
+import { fewOperations, type Seen, seenIn } from "../../shared/scenario/smaller/operations.ts";
+import { distance, type Reduction, Reducible } from "../../shared/scenario/smaller/reduction.ts";
 import { type Sighting, smallerCuts } from "../../shared/scenario/smaller/search.ts";
+import { delayFor, type Searched } from "../../shared/scenario/smaller/steady.ts";
+import { historiesOf } from "../../shared/scenario/workload/history.ts";
 import { showsFailure } from "../../shared/scenario/verdict-events.ts";
 import type { RealRunResult } from "../scenario/real-run.ts";
 import { firstSentenceMasked } from "./groups.ts";
@@ -54,6 +58,8 @@ export interface RealMinimised<Result> {
 }
 
 const measuredMax = 5;
+/** Under the constant delay, an operation may take this share of its time-out. A mended system may be slower. */
+const slowestShare = 2 / 3;
 
 type Rate = Pick<SmallestPlan, "runs" | "failed" | "failedOtherwise" | "unjudged">;
 const unmeasured: Rate = { runs: 0, failed: 0, failedOtherwise: 0, unjudged: 0 };
@@ -88,7 +94,11 @@ export function loadOf(
       "workload" in each && (each.workload.availability !== undefined || each.workload.maelstromRules),
   );
   if (cited === undefined || countsSuccesses) return undefined;
-  return (load?.workload ?? clientOf(cluster).own) ? seenIn(record, cited, offsetMs) : undefined;
+  // Only the record knows which operations of a user's workload write.
+  const client = clientOf({ ...cluster, ...(record.workload && { workload: record.workload }) });
+  if (!(load?.workload ?? client.own)) return undefined;
+  const history = historiesOf({ calls: record.calls, events: [] }, client).flatMap(([, some]) => some);
+  return seenIn(record, history, cited, offsetMs);
 }
 
 /** What minimising must know of a violated run. */
@@ -117,16 +127,24 @@ export const minimiseReal = <Result extends Played>(
   options: RealMinimiseOptions<Result>,
 ): Promise<RealMinimised<Result>> => new RealMinimiser(options).run();
 
+interface Measured<Result> extends Contender {
+  hasFailed: boolean;
+  rate: Rate;
+  /** One of its runs that has failed. */
+  run: Result | null;
+}
+
 class RealMinimiser<Result extends Played> {
   readonly #options: RealMinimiseOptions<Result>;
   readonly #reducible: Reducible;
-  /** Number of runs that measure the rate. */
+  readonly #searched: Mutable<Searched>;
+  /** Number of runs that measure the rate of one reduction. */
   readonly #measuring: number;
-  #best: Reduction;
-  #run: Result | null = null;
+  /** The reductions that have failed, the smallest last. */
+  readonly #found: Measured<Result>[];
+  /** The load of the smallest one's failed run. */
+  #load: readonly Seen[] | undefined;
   #tried: number;
-  /** The new runs of the smallest reduction so far. */
-  #rate: Rate;
 
   constructor(options: RealMinimiseOptions<Result>) {
     const { scenario, failure, earlier, budget } = options;
@@ -134,42 +152,55 @@ class RealMinimiser<Result extends Played> {
     const expect = failure.expectation === null ? scenario.expect : [scenario.expect[failure.expectation]!];
     this.#options = options;
     this.#reducible = new Reducible({ ...scenario, expect }, failure.seed);
+    const { faults, canBeginLater, canDelay, timeoutMs, whole } = this.#reducible;
+    this.#searched = { faults, canBeginLater, delayMs: canDelay ? delayFor(timeoutMs) : undefined };
     this.#measuring = Math.min(measuredMax, Math.ceil(budget / 2));
-    this.#best = earlier?.cut ?? this.#reducible.whole;
     this.#tried = earlier?.tried ?? 0;
+    // The load of the first run is not that of a smaller plan which an earlier process has found.
+    this.#load = earlier?.cut.operations === undefined ? options.load : undefined;
     const { runs, failed, failedOtherwise, unjudged } = earlier ?? unmeasured;
-    this.#rate = { runs, failed, failedOtherwise, unjudged };
+    const rate = { runs, failed, failedOtherwise, unjudged };
+    this.#found = [{ cut: earlier?.cut ?? whole, hasFailed: true, rate, run: null }];
   }
 
   async run(): Promise<RealMinimised<Result>> {
     const searchEnd = await this.#search();
-    await this.#measure();
+    const contenders = this.#contenders();
+    const isCutShort = !(await this.#measure(contenders));
+    const { cut, rate, run } = leaderOf(contenders);
+    const otherRuns = this.#runsOf(contenders) - rate.runs;
     return {
       plan: {
-        cut: { ...this.#best, faults: [...this.#best.faults] },
-        loadMs: [this.#reducible.whole.to, this.#best.to - this.#best.from],
+        cut: { ...cut, faults: [...cut.faults] },
+        loadMs: [this.#reducible.whole.to, cut.to - cut.from],
         tried: this.#tried,
         searchEnd,
-        ...this.#rate,
-        isCutShort: this.#rate.runs < this.#measuring,
+        ...rate,
+        ...(otherRuns > 0 && { otherRuns }),
+        isCutShort,
       },
-      scenario: this.#reducible.scenarioOf(this.#best),
+      scenario: this.#reducible.scenarioOf(cut),
       faultsBefore: this.#reducible.faults.length,
-      run: this.#run,
+      run,
     };
   }
 
-  async #search(): Promise<SmallestPlan["searchEnd"]> {
-    const { scenario, failure, earlier, budget, jobs, load } = this.#options;
-    if (earlier?.searchEnd === "done") return "done";
-    // Where a failure is expected and missing, every smaller plan would lack it too.
+  /** Where a failure is expected and missing, every other plan would lack it too. */
+  get #canChange(): boolean {
+    const { scenario, failure } = this.#options;
     const expected = scenario.expect[failure.expectation ?? -1];
-    if (expected !== undefined && "check" in expected && expected.check.is === "invalid") return "done";
+    return !(expected !== undefined && "check" in expected && expected.check.is === "invalid");
+  }
+
+  async #search(): Promise<SmallestPlan["searchEnd"]> {
+    const { failure, earlier, budget, jobs } = this.#options;
+    if (earlier?.searchEnd === "done" || !this.#canChange) return "done";
     const [of, halfMs] = [budget - this.#measuring, this.#options.timeLeftMs() / 2];
-    const search = smallerCuts(this.#reducible, this.#best, { proof: failure.real.proof, load });
+    const first = { proof: failure.real.proof, load: this.#load };
+    const search = smallerCuts(this.#searched, this.#found[0]!.cut, first);
     let runMs = failure.real.ms;
     for (let next = search.next(); !next.done;) {
-      if (this.#tried >= of) return "budget";
+      if (this.#tried >= of || this.#isSmallEnough(of)) return "budget";
       const measuringMs = Math.min(halfMs, Math.ceil(this.#measuring / jobs) * runMs);
       if (this.#options.timeLeftMs() < measuringMs + runMs) return "time";
       const cut = next.value;
@@ -177,11 +208,36 @@ class RealMinimiser<Result extends Played> {
       if (played === null) return "stopped";
       this.#tried += 1;
       const { outcome, result } = played;
-      if (outcome === "same")
-        [this.#best, this.#run, this.#rate, runMs] = [cut, result, unmeasured, result.ms];
-      next = search.next(outcome === "same" ? this.#sightingIn(result, cut) : null);
+      const isTaken = !this.#refusesDelay(cut, result) && outcome === "same";
+      const sighting = isTaken ? this.#sightingIn(result, cut) : null;
+      if (sighting !== null) {
+        this.#found.push({ cut, hasFailed: true, rate: unmeasured, run: result });
+        [this.#load, runMs] = [sighting.load, result.ms];
+      }
+      next = search.next(sighting);
     }
     return "done";
+  }
+
+  /** With few operations and faults left, the runs for a second measurement are worth more than a smaller plan. */
+  #isSmallEnough(searchMax: number): boolean {
+    const { operations, faults } = this.#found.at(-1)!.cut;
+    const isSmall = operations !== undefined && operations.length <= fewOperations && faults.length <= 1;
+    return isSmall && this.#tried >= Math.max(searchMax - this.#measuring - 1, this.#measuring);
+  }
+
+  /** True when a new delay has brought an operation near its time-out, without a fault. Later tries get a shorter one. */
+  #refusesDelay(cut: Reduction, { record }: Result): boolean {
+    if (cut.delayMs === undefined || this.#found.some((each) => each.cut.delayMs === cut.delayMs))
+      return false;
+    const { faults, timeoutMs } = this.#reducible;
+    const isTooSlow = record.calls.some(({ invokedAt, returnedAt }) => {
+      const span = { from: cut.from + invokedAt, to: cut.from + (returnedAt ?? invokedAt) };
+      const isUndisturbed = cut.faults.every((index) => distance(faults[index]!, span) > timeoutMs);
+      return isUndisturbed && span.to - span.from > slowestShare * timeoutMs;
+    });
+    if (isTooSlow) this.#searched.delayMs = Math.ceil(cut.delayMs / 4);
+    return isTooSlow;
   }
 
   #sightingIn(result: Result, cut: Reduction): Sighting {
@@ -193,18 +249,50 @@ class RealMinimiser<Result extends Played> {
     };
   }
 
-  async #measure(): Promise<void> {
+  #contenders(): Measured<Result>[] {
+    const found = this.#found;
+    if (!this.#canChange) return found;
+    const cuts = found.map(({ cut }) => cut);
+    return rivalsOf(this.#searched, cuts, this.#load ?? []).map(
+      (cut) =>
+        found.find((each) => each.cut === cut) ?? { cut, hasFailed: false, rate: unmeasured, run: null },
+    );
+  }
+
+  /** The new runs of all reductions, also in earlier processes. */
+  #runsOf(contenders: readonly Contender[]): number {
+    return contenders.reduce((sum, { rate }) => sum + rate.runs, this.#options.earlier?.otherRuns ?? 0);
+  }
+
+  /** Returns false when the hunt or its time has ended first. */
+  async #measure(contenders: readonly Measured<Result>[]): Promise<boolean> {
+    const { budget, jobs } = this.#options;
     const of = this.#measuring;
-    let begun = this.#rate.runs;
-    const work = async () => {
-      while (begun < of && this.#options.timeLeftMs() > 0) {
-        const played = await this.#play({ phase: "measure", number: ++begun, of, cut: this.#best });
-        if (played === null) return;
-        this.#rate = counted(this.#rate, played.outcome);
-        if (played.outcome === "same") this.#run ??= played.result;
-      }
-    };
-    await allEnded(Array.from({ length: this.#options.jobs }, work));
+    const [spent, first] = [this.#runsOf(contenders), leaderOf(contenders)];
+    // An earlier process may have had a larger budget.
+    const runsMax = Math.max(budget - this.#tried, spent + of - first.rate.runs);
+    for (let runMs = this.#options.failure.real.ms; ;) {
+      const inTime = jobs * Math.floor(this.#options.timeLeftMs() / runMs);
+      const { runs } = leaderOf(contenders).rate;
+      const left = Math.min(runsMax - this.#runsOf(contenders), Math.max(inTime, of - runs));
+      const next = nextOf(contenders, of, left);
+      if (next === undefined) return true;
+      if (this.#options.timeLeftMs() <= 0) return false;
+      let isOver = false;
+      const measure = async (number: number) => {
+        const played = await this.#play({ phase: "measure", number, of, cut: next.cut });
+        if (played === null) return void (isOver = true);
+        const isRefused = !next.hasFailed && this.#refusesDelay(next.cut, played.result);
+        next.rate = counted(next.rate, isRefused ? "unknown" : played.outcome);
+        runMs = Math.max(1, played.result.ms);
+        if (played.outcome === "same" && !isRefused)
+          [next.hasFailed, next.run] = [true, next.run ?? played.result];
+      };
+      const count = next.hasFailed ? Math.min(jobs, left, of - next.rate.runs) : 1;
+      const begun = next.rate.runs;
+      await allEnded(Array.from({ length: count }, (_, index) => measure(begun + index + 1)));
+      if (isOver) return false;
+    }
   }
 
   async #play(trial: Trial): Promise<{ outcome: TrialOutcome; result: Result } | null> {

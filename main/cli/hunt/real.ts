@@ -32,7 +32,7 @@ export const realJobs = (wanted: number | undefined): number =>
 const trialText = ({ phase, number, of, cut }: Trial) =>
   phase === "search"
     ? `smaller plan ${number} of at most ${of} (${cutText(cut)})`
-    : `new run ${number} of ${of} of the smallest plan (${cutText(cut)})`;
+    : `new run ${number} of ${of} (${cutText(cut)})`;
 
 const outcomeTexts: Record<TrialOutcome, string> = {
   same: "violated",

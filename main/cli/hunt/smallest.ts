@@ -4,10 +4,16 @@ import type { Reduction } from "../../../shared/scenario/smaller/reduction.ts";
 import { plural, shrunkCount } from "../../../shared/text/phrases.ts";
 import type { MinimisedFailure, SmallestPlan } from "../../hunt/ledger-file.ts";
 
-export function cutText({ faults, from, to, operations }: Reduction): string {
+const delayText = ({ delayMs }: Reduction): string =>
+  delayMs === undefined ? "" : `, links delayed by ${formatDuration(delayMs)}`;
+
+export function cutText(cut: Reduction): string {
+  const { faults, from, to, operations, overlaps } = cut;
   const text = faults.length === 0 ? "no faults" : plural(faults.length, "fault");
-  if (operations !== undefined) return `${text}, ${plural(operations.length, "operation")}`;
-  return to > from ? `${text}, load for ${formatDuration(to - from)}` : text;
+  const order = overlaps === "in-turn" ? " in turn" : "";
+  if (operations !== undefined)
+    return `${text}, ${plural(operations.length, "operation")}${order}${delayText(cut)}`;
+  return `${text}${to > from ? `, load for ${formatDuration(to - from)}` : ""}${delayText(cut)}`;
 }
 
 const searchEnds: Record<SmallestPlan["searchEnd"], string> = {
@@ -17,12 +23,14 @@ const searchEnds: Record<SmallestPlan["searchEnd"], string> = {
   stopped: "; the hunt ended first",
 };
 
-function rateText({ runs, failed, failedOtherwise, unjudged, isCutShort }: SmallestPlan): string {
+function rateText(plan: SmallestPlan): string {
+  const { runs, failed, failedOtherwise, unjudged, otherRuns = 0, isCutShort } = plan;
   if (runs === 0) return "how often it fails was not measured yet: --resume does that";
   return [
     `it failed in the same way in ${failed} of ${plural(runs, "new run")}`,
     failedOtherwise > 0 && `${failedOtherwise} failed in another way`,
     unjudged > 0 && `${unjudged} had no verdict`,
+    failed < runs && otherRuns > 0 && `other plans did no better in ${plural(otherRuns, "run")}`,
     isCutShort && "--resume makes more",
   ]
     .filter((part) => part !== false)
@@ -39,7 +47,7 @@ export function smallestTexts(small: MinimisedFailure | null): string[] {
   const replayed = operations ? ` with ${plural(operations.length, "operation")}` : "";
   const search = `${plural(real.tried, "run")} of smaller plans${searchEnds[real.searchEnd]}`;
   return [
-    `smallest plan: ${shrunkCount([before.faults, after.faults], "fault")}${load}${replayed} (${search})`,
+    `smallest plan: ${shrunkCount([before.faults, after.faults], "fault")}${load}${replayed}${delayText(real.cut)} (${search})`,
     rateText(real),
   ];
 }

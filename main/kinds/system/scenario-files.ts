@@ -48,5 +48,6 @@ export function namedSystem(kind: string): NamedSystem {
     commands: commandsOf(loaded),
     // A part starts after those that it includes.
     readyMs: partsOf(loaded).reduce((sum, { system }) => sum + system["ready-within"], 0),
+    timeoutMs: loaded.system.timeout,
   };
 }

@@ -1,9 +1,13 @@
 /** Which operations of a failed run are worth repeating without the others. */
-import type { Operation } from "../../checks/types.ts";
+import { isWrite } from "../../checks/evidence/touches.ts";
+import type { History, Operation } from "../../checks/types.ts";
+import { detailOf } from "../../events/typed.ts";
 import type { TimeMs } from "../../ids.ts";
+import { isSameJson } from "../../text/canonical.ts";
+import { isLostAnswer } from "../../trace/faults/hits.ts";
 import type { RunRecord } from "../run.types.ts";
 import type { Replayed } from "../schema/replay.ts";
-import { distance, type Span } from "./reduction.ts";
+import { type Callers, distance, type Span } from "./reduction.ts";
 
 /** An operation of the load, from its call to its return. */
 export interface Seen extends Span {
@@ -11,6 +15,10 @@ export interface Seen extends Span {
   readonly isCited: boolean;
   /** Whether a cited operation has its key. That may be a final read. */
   readonly hasCitedKey: boolean;
+  readonly node: string;
+  readonly isWrite: boolean;
+  /** Who has missed an answer at its node meanwhile, because the lab lost it. */
+  readonly lostTo?: Callers | undefined;
 }
 
 /** A proof can show so many operations whole. */
@@ -20,27 +28,50 @@ const replayedMax = 200;
 
 /** The load of a run that began at `offset` of the whole scenario's time. */
 export function seenIn(
-  { sent = [], calls }: Pick<RunRecord, "sent" | "calls">,
+  { sent = [], calls, events, span }: Pick<RunRecord, "sent" | "calls" | "events" | "span">,
+  history: History,
   cited: readonly Pick<Operation, "invoked" | "key">[],
   offset: TimeMs,
 ): Seen[] {
-  return sent.map(({ operation, call }) => {
-    const at = operation.at + offset;
+  const writes = new Set(history.filter(isWrite).map(({ invoked }) => invoked));
+  const losses = events
+    .filter(isLostAnswer)
+    .map((event) => ({ ...detailOf(event, "answer-lost"), at: event.at - (span?.from ?? 0) }));
+  return sent.flatMap(({ operation, call }) => {
+    if (calls[call] === undefined) return [];
+    const { invoked, invokedAt, returnedAt, outcome, call: request } = calls[call];
+    const end = returnedAt ?? operation.at;
+    const lost = losses.filter(({ caller, at }) => caller === request.node && invokedAt <= at && at <= end);
+    // Other operations may be under way at the node. One that was answered has more likely not lost its own answer.
+    const loss = lost.find(({ ofClient = false }) => ofClient === (outcome === "unknown")) ?? lost[0];
     return {
-      operation: { ...operation, at },
-      from: at,
-      to: (calls[call]?.returnedAt ?? operation.at) + offset,
-      isCited: cited.some(({ invoked }) => invoked === calls[call]?.invoked),
+      operation: { ...operation, at: operation.at + offset },
+      from: operation.at + offset,
+      to: end + offset,
+      isCited: cited.some((each) => each.invoked === invoked),
       hasCitedKey: cited.some(({ key }) => key === (operation.key?.toString() ?? null)),
+      node: request.node,
+      isWrite: writes.has(invoked),
+      ...(loss && { lostTo: loss.ofClient ? ("clients" as const) : ("nodes" as const) }),
     };
   });
 }
 
-/** Parts of the load, the most promising first. Each has the operations that its members need. */
-export function partsOf(all: readonly Seen[]): Replayed[][] {
+/** The operations at which the failure has most likely happened. */
+export function focusOf(all: readonly Seen[]): Seen[] {
   const cited = all.filter(({ isCited }) => isCited);
+  // Where only final reads disagree, the last write of their key has gone wrong.
+  if (cited.length === 0) return all.filter((each) => each.hasCitedKey && each.isWrite).slice(-1);
   // A long proof counts up to its contradiction, so the cause is near its end.
-  const focus = cited.length < fewOperations ? cited : cited.slice(-2);
+  return cited.length < fewOperations ? cited : cited.slice(-2);
+}
+
+const hasWrite = (part: readonly Seen[]): boolean => part.some(({ isWrite }) => isWrite);
+
+/** Parts of the load, the most promising first. Each has the operations that its members need. */
+export function partsOf(all: readonly Seen[], faults: readonly Span[]): Seen[][] {
+  const cited = all.filter(({ isCited }) => isCited);
+  const focus = focusOf(all);
   const gapOf = (seen: Seen) =>
     focus.includes(seen) ? -1 : Math.min(Number.MAX_VALUE, ...focus.map((each) => distance(each, seen)));
   const end = cited.length > 0 ? Math.max(...cited.map(({ to }) => to)) : Infinity;
@@ -48,35 +79,85 @@ export function partsOf(all: readonly Seen[]): Replayed[][] {
   const near = all.toSorted((a, b) => Number(a.from > end) - Number(b.from > end) || gapOf(a) - gapOf(b));
   const ofKey = near.filter(({ hasCitedKey, isCited }) => hasCitedKey || isCited);
   const untilEnd = (some: Seen[]) => some.filter(({ from }) => from <= end);
+  const nearest = all.toSorted((a, b) => gapOf(a) - gapOf(b));
+  const overlapping = near.filter((each) => gapOf(each) <= 0);
+  const [healedHere = [], healedAnywhere = []] = withWritesAfterEnd(all, focus, faults);
+  const lost = ofKey.filter(({ lostTo, isWrite }) => isWrite && lostTo !== undefined).slice(0, 1);
   const likely =
     all.length > fewOperations
       ? [
-          ofKey.slice(0, fewOperations),
+          lost,
+          ofKey.length > focus.length ? ofKey.slice(0, fewOperations) : [],
+          healedAnywhere,
+          nearest.slice(0, fewOperations),
           untilEnd(ofKey),
-          all.toSorted((a, b) => gapOf(a) - gapOf(b)).slice(0, fewOperations),
-          all.toSorted((a, b) => gapOf(a) - gapOf(b)).slice(0, 3 * fewOperations),
+          nearest.slice(0, 3 * fewOperations),
           untilEnd(near),
         ]
-      : [cited, near.filter((each) => gapOf(each) <= 0)];
+      : [lost, racingPair(focus, overlapping), cited, healedHere, withEarlierRead(ofKey, focus), overlapping];
   const quarter = Math.ceil(all.length / 4);
   const allButSome = [0, 1, 2, 3].map((part) => near.toReversed().toSpliced(part * quarter, quarter));
-  return [...likely, near.slice(0, Math.ceil(all.length / 2)), ...allButSome]
+  const parts = [...likely, near.slice(0, Math.ceil(all.length / 2)), ...allButSome]
     .filter(({ length }) => length > 0 && length <= replayedMax)
     .map((part) => withNeeded(part, all))
-    .filter(({ length }) => length < all.length && length <= replayedMax);
+    .filter(({ length }) => length < all.length && length <= replayedMax)
+    // Reads alone have nothing to lose, so a mended system could not pass them.
+    .filter((part) => hasWrite(part) || !hasWrite(all));
+  return [...new Map(parts.map((part) => [part.map(({ operation }) => operation.id).join(), part])).values()];
+}
+
+/**
+ * What a fault has kept from a node may be lost only by the next write, so that no proof cites that write. Returns the
+ * focus with the first write after its fault's end: at its own nodes, and at each node.
+ */
+function withWritesAfterEnd(all: readonly Seen[], focus: readonly Seen[], faults: readonly Span[]): Seen[][] {
+  const met = faults.findLast(
+    (fault) => fault.to > fault.from && focus.some((each) => distance(each, fault) === 0),
+  );
+  if (met === undefined) return [];
+  const later = all.filter(({ from, isWrite }) => isWrite && from >= met.to);
+  const firsts = [...Map.groupBy(later, ({ node }) => node).values()].map((writes) => writes[0]!);
+  const here = firsts.filter(({ node }) => focus.some((each) => each.node === node));
+  return [here, firsts].map((writes) => (writes.length > 0 ? [...focus, ...writes] : []));
+}
+
+/** The last write of the focus, and the write that it has most likely raced with: one of the same key, value or node. */
+function racingPair(focus: readonly Seen[], overlapping: readonly Seen[]): Seen[] {
+  const write = focus.findLast(({ isWrite }) => isWrite);
+  if (write === undefined) return [];
+  const { key, value } = write.operation;
+  const likeness = ({ operation, node, isCited }: Seen) =>
+    4 * Number(isCited) +
+    2 * Number(operation.key === key || (value !== undefined && isSameJson(operation.value, value))) +
+    Number(node === write.node);
+  const [other] = overlapping
+    .filter((each) => each !== write && each.isWrite && distance(each, write) === 0)
+    .toSorted((a, b) => likeness(b) - likeness(a));
+  return other === undefined ? [] : [write, other];
+}
+
+/** A node that answers with an old value has mostly read it before. Returns the focus, and each node's first read. */
+function withEarlierRead(ofKey: readonly Seen[], focus: readonly Seen[]): Seen[] {
+  const reads = ofKey.filter((each) => !each.isWrite && focus.some(({ from }) => each.to <= from));
+  const firsts = [
+    ...Map.groupBy(
+      reads.toSorted((a, b) => a.from - b.from),
+      ({ node }) => node,
+    ).values(),
+  ];
+  return firsts.length === 0 ? [] : [...focus, ...firsts.map((some) => some[0]!)];
 }
 
 /** In the order of the load. */
-function withNeeded(part: readonly Seen[], all: readonly Seen[]): Replayed[] {
-  const operations = all.map(({ operation }) => operation);
+function withNeeded(part: readonly Seen[], all: readonly Seen[]): Seen[] {
   const kept = new Set(part.map(({ operation }) => operation.id));
   // A client of logs polls the keys of its latest "assign".
   const polling = new Set<number>();
-  for (const { id, client, f, uses = [] } of operations.toReversed()) {
+  for (const { id, client, f, uses = [] } of all.map(({ operation }) => operation).toReversed()) {
     if (f === "assign" && polling.delete(client)) kept.add(id);
     if (!kept.has(id)) continue;
     if (f === "poll") polling.add(client);
     for (const used of uses) kept.add(used);
   }
-  return operations.filter(({ id }) => kept.has(id));
+  return all.filter(({ operation }) => kept.has(operation.id));
 }

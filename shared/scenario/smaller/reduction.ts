@@ -7,7 +7,7 @@ import {
   isFault,
   undoingOf,
 } from "../../faults/table.ts";
-import type { TimeMs } from "../../ids.ts";
+import type { NodeId, TimeMs } from "../../ids.ts";
 import { planOf } from "../plan.ts";
 import { playedPart } from "../played-part.ts";
 import type { Action, Plan, Scenario } from "../schema.ts";
@@ -27,13 +27,30 @@ export interface Reduction extends Span {
   readonly faults: readonly number[];
   /** The load repeats these, instead of drawing its own. */
   readonly operations?: Replayed[] | undefined;
+  /** How the operations that overlapped were arranged (./margins.ts). Without it, all have the times at which they ran. */
+  readonly overlaps?: Overlaps | undefined;
+  /** A constant delay on all links. */
+  readonly delayMs?: TimeMs | undefined;
+  /** A fault that loses a share of the answers loses just the first one to these callers instead. */
+  readonly losesFirstTo?: Callers | undefined;
+  /** A reset of all connections resets just those of this node instead. */
+  readonly resetsOnly?: string | undefined;
+}
+
+export type Overlaps = "together" | "in-turn";
+export type Callers = "clients" | "nodes";
+
+export interface FaultSpan extends Span {
+  /** Set when chance decides what it does: how long it delays a message, or which answers it loses. */
+  readonly random?: "delay" | "answers" | undefined;
+  readonly resetsAll?: boolean;
 }
 
 type Entry = Plan["faults"][number];
 
-interface WholeFault {
-  readonly from: TimeMs;
-  readonly to: TimeMs;
+interface WholeFault extends FaultSpan {
+  /** True when only the end of the plan ends it. */
+  readonly isOpen: boolean;
   /** Entries of the plan. The first begins the fault. One heal may end several faults. */
   readonly entries: readonly Entry[];
 }
@@ -59,9 +76,42 @@ function wholeFaultsOf({ faults, until }: Plan): WholeFault[] {
   return all.map((entries) => {
     const [first, last] = [entries[0]!, entries.at(-1)!];
     const to = open.has(entries) ? Math.max(last.at, until ?? 0) : last.at + (lengthOf(last.do) ?? 0);
-    return { from: first.at, to, entries };
+    return {
+      from: first.at,
+      to,
+      entries,
+      isOpen: open.has(entries),
+      random: randomIn(first.do),
+      resetsAll: resetsAll(first.do),
+    };
   });
 }
+
+function randomIn({ name, value }: Action): FaultSpan["random"] {
+  if (name === "lose-answers")
+    return value.share !== undefined && value.share % 1 > 0 ? "answers" : undefined;
+  if (name !== "link") return undefined;
+  const { from: _from, to: _to, latency, ...others } = value;
+  return latency && latency.kind !== "constant" && Object.keys(others).length === 0 ? "delay" : undefined;
+}
+
+const resetsAll = ({ name, value }: Action): boolean =>
+  name === "reset" && value.from === undefined && value.to === undefined;
+
+/** The action as the reduction plays it. */
+function actionIn({ delayMs, losesFirstTo, resetsOnly }: Reduction, action: Action): Action {
+  if (resetsOnly !== undefined && resetsAll(action))
+    return { name: "reset", value: { from: resetsOnly as NodeId } };
+  if (action.name === "link" && action.value.latency === null && delayMs !== undefined)
+    return { name: "link", value: { ...action.value, latency: { kind: "constant", ms: delayMs } } };
+  if (action.name !== "lose-answers" || randomIn(action) === undefined || losesFirstTo === undefined)
+    return action;
+  const { share: _share, callers = losesFirstTo, ...loss } = action.value;
+  return { name: "lose-answers", value: { ...loss, callers, times: 1 } };
+}
+
+/** The shortest time-out of a program's clients. */
+const programTimeoutMs = 1_000;
 
 /** How long an action lasts that needs no other to end it. */
 function lengthOf({ name, value }: Action): TimeMs | null {
@@ -95,6 +145,10 @@ export class Reducible {
   readonly whole: Reduction;
   /** False when steps or planned requests have times of their own, so that the run cannot begin later. */
   readonly canBeginLater: boolean;
+  /** How long a client waits for an answer. */
+  readonly timeoutMs: TimeMs;
+  /** False when there are no links, or the scenario has given them a latency of its own. */
+  readonly canDelay: boolean;
   readonly #scenario: Scenario;
   readonly #plan: Plan;
 
@@ -110,17 +164,24 @@ export class Reducible {
       ...(operations && { operations }),
     };
     this.canBeginLater = scenario.steps.length === 0 && this.#plan.operations.length === 0;
+    const { cluster, network } = scenario;
+    this.timeoutMs = cluster.system?.timeoutMs ?? programTimeoutMs;
+    this.canDelay = cluster.nodes.length > 1 && !network?.latency;
   }
 
   /** The reduction as a scenario with a plan instead of a storm. It is no longer a lesson. */
   scenarioOf(reduction: Reduction): Scenario {
     const { name, load, label, expect } = this.#scenario;
     const { storm: _storm, planned: _planned, ...played } = playedPart(this.#scenario);
+    const { delayMs } = reduction;
     const planned = this.#planOf(reduction);
     const replay = reduction.operations?.map((each) => ({ ...each, at: each.at - reduction.from }));
     return {
       ...played,
       name,
+      ...(delayMs !== undefined && {
+        network: { ...played.network, latency: { kind: "constant", ms: delayMs } },
+      }),
       ...(load && {
         load: {
           ...load,
@@ -135,16 +196,19 @@ export class Reducible {
     };
   }
 
-  #planOf({ faults, from }: Reduction): Plan {
+  #planOf(reduction: Reduction): Plan {
+    const { faults, from, delayMs } = reduction;
     const kept = faults.map((index) => this.faults[index]!);
     const entries = new Set(kept.flatMap((fault) => fault.entries));
     const { until, ...plan } = this.#plan;
+    // The end of a plan heals everything, also the delay. Without an end, that happens after the last answer.
+    const hasEnd = until !== undefined && (delayMs === undefined || kept.some(({ isOpen }) => isOpen));
     return {
       ...plan,
       faults: plan.faults
         .filter((each) => entries.has(each))
-        .map((each) => ({ ...each, at: each.at - from })),
-      ...(until !== undefined && { until: Math.max(from, ...kept.map(({ to }) => to)) - from }),
+        .map((each) => ({ ...each, at: each.at - from, do: actionIn(reduction, each.do) })),
+      ...(hasEnd && { until: Math.max(from, ...kept.map(({ to }) => to)) - from }),
     };
   }
 }

@@ -6,11 +6,23 @@
  * that fails shows that its reduction can fail, and the search goes on from there. A run that holds shows little, so its reduction
  * gets another try once all others have had theirs. The result is small, and is never known to be the smallest.
  *
- * Where operations can be replayed, a few of them are tried first: the faults make their race likelier.
+ * Where operations can be replayed, a few of them are tried first: the faults make their race likelier. They are tried
+ * as a steady reduction (./steady.ts) before they are tried as they were. What is steady stays so while it shrinks.
  */
 import type { TimeMs } from "../../ids.ts";
-import { fewOperations, partsOf, type Seen } from "./operations.ts";
+import { fewOperations, focusOf, partsOf, type Seen } from "./operations.ts";
 import { distance, type Reduction, type Span } from "./reduction.ts";
+import {
+  asSeen,
+  delayed,
+  fitted,
+  hasRandomDelay,
+  marginMs,
+  narrowed,
+  type Searched,
+  steadied,
+  tenths,
+} from "./steady.ts";
 
 /** A run that has failed in the way that is looked for. */
 export interface Sighting {
@@ -20,19 +32,14 @@ export interface Sighting {
   readonly load?: readonly Seen[] | undefined;
 }
 
-export interface Searched {
-  readonly faults: readonly Span[];
-  readonly canBeginLater: boolean;
-}
-
-/** The load runs this long before and after what matters. No load is shorter. */
-const marginMs = 1_000;
 /** A load is cut only if that saves this share of it. */
 const savingMin = 0.2;
 /** Tries of a reduction. One of the sets of faults probably has the cause, so they get more. */
 const triesMax = { someFaults: 3, others: 2 };
 /** So many parts of a long load are tried before its faults. If all hold, the budget must still serve for those. */
 const earlyPartsMax = 5;
+/** After so many steady parts, the first part is tried as it was. */
+const steadyFirst = 3;
 
 interface Candidate {
   readonly reduction: Reduction;
@@ -54,11 +61,13 @@ export function* smallerCuts(
   const missesOf = ({ name }: Candidate) => misses.get(name) ?? 0;
   let [best, { proof, load = [] }] = [start, first];
   for (;;) {
-    const parts = operationCuts(best, load);
+    const parts = operationCuts(searched, best, load);
     const early = parts.splice(0, load.length > fewOperations ? earlyPartsMax : 0);
     const [next] = [
+      ...(best.operations === undefined ? [] : steadier(searched, best, load)),
       ...early,
-      ...fewerFaults(searched, best, proof),
+      ...(best.operations === undefined ? steadier(searched, best, load) : []),
+      ...fewerFaults(searched, best, proof, load),
       ...shorterLoads(searched, best, proof),
       ...parts,
     ]
@@ -72,12 +81,49 @@ export function* smallerCuts(
   }
 }
 
-function fewerFaults({ faults: spans }: Searched, best: Reduction, proof: Span | null): Candidate[] {
+/** A candidate whose tries count apart from those with other operations, another delay or other times. */
+function candidateOf(reduction: Reduction): Candidate {
+  const { operations, delayMs, overlaps, resetsOnly } = reduction;
+  const name = JSON.stringify([operations?.map(({ id }) => id).toSorted(), delayMs, overlaps, resetsOnly]);
+  return { reduction, name, triesMax: triesMax.others };
+}
+
+/** Reductions of the same load that depend less on chance and on the machine. */
+function steadier(searched: Searched, best: Reduction, load: readonly Seen[]): Candidate[] {
+  if (best.overlaps !== undefined) return narrowed(searched, best, load).map(candidateOf);
+  const isReplayed = best.operations !== undefined && load.length > 0;
+  const steady = isReplayed ? steadied(searched, best, load) : best;
+  const needsDelay = steady.delayMs !== undefined || hasRandomDelay(searched, best);
+  return [
+    ...(isReplayed ? narrowed(searched, steady, load) : []),
+    steady,
+    needsDelay ? delayed(searched, best) : best,
+  ]
+    .filter(({ overlaps, delayMs }) => overlaps !== undefined || delayMs !== best.delayMs)
+    .map(candidateOf);
+}
+
+function fewerFaults(
+  searched: Searched,
+  best: Reduction,
+  proof: Span | null,
+  load: readonly Seen[],
+): Candidate[] {
+  const { faults: spans } = searched;
+  const focus = focusOf(load);
+  // A fault that has come before the operations is a likelier cause than one that came as long after them.
+  const gapOf = (index: number) =>
+    Math.min(
+      Number.MAX_VALUE,
+      ...focus.map((each) => distance(spans[index]!, each) * (spans[index]!.from > each.to ? 4 : 1)),
+    );
   const distanceOf = (index: number) => (proof === null ? 0 : distance(spans[index]!, proof));
   // Of the faults during the proof, the one closest to its beginning is the likeliest cause.
   const offsetOf = (index: number) => Math.abs(spans[index]!.from - (proof?.from ?? 0));
   const { faults } = best;
-  const nearestFirst = faults.toSorted((a, b) => distanceOf(a) - distanceOf(b) || offsetOf(a) - offsetOf(b));
+  const nearestFirst = faults.toSorted(
+    (a, b) => gapOf(a) - gapOf(b) || distanceOf(a) - distanceOf(b) || offsetOf(a) - offsetOf(b),
+  );
   const near = [nearestFirst.slice(0, 1), faults.filter((index) => distanceOf(index) <= marginMs)];
   const middle = Math.ceil(faults.length / 2);
   const halves = [faults.slice(0, middle), faults.slice(middle)];
@@ -91,26 +137,31 @@ function fewerFaults({ faults: spans }: Searched, best: Reduction, proof: Span |
   return [[], ...(proof === null ? [] : near), ...halves, ...allButSome]
     .filter((kept) => kept.length < faults.length)
     .map((kept) => ({
-      reduction: { ...best, faults: kept },
+      reduction:
+        best.overlaps && load.length > 0
+          ? steadied(searched, { ...best, faults: kept }, load)
+          : { ...best, faults: kept },
       name: `faults ${kept.join()}`,
       triesMax: kept.length > 0 ? triesMax.someFaults : triesMax.others,
     }));
 }
 
-const operationCuts = (best: Reduction, load: readonly Seen[]): Candidate[] =>
-  partsOf(load).map((operations) => ({
-    reduction: { ...best, operations },
-    name: `operations ${operations.map(({ id }) => id).join()}`,
-    triesMax: triesMax.others,
-  }));
-
-/** A replayed load begins shortly before its first operation or fault, and ends with its last operation. */
-function fitted({ faults, canBeginLater }: Searched, reduction: Reduction): Reduction {
-  const times = reduction.operations?.map(({ at }) => at) ?? [];
-  if (times.length === 0) return reduction;
-  const first = Math.min(...times, ...reduction.faults.map((index) => faults[index]!.from));
-  const from = Math.max(reduction.from, canBeginLater ? tenths(first - marginMs, Math.floor) : 0);
-  return { ...reduction, from, to: tenths(Math.max(...times) + 1, Math.ceil) };
+function operationCuts(searched: Searched, best: Reduction, load: readonly Seen[]): Candidate[] {
+  const faults = best.faults
+    .map((index) => searched.faults[index]!)
+    .filter(({ random }) => random !== "delay");
+  const parts = partsOf(load, faults);
+  const steady = () =>
+    parts.flatMap((part, index) => {
+      const reduction = steadied(searched, best, part);
+      return [...(index === 0 ? narrowed(searched, reduction, part) : []), reduction].map(candidateOf);
+    });
+  if (best.overlaps !== undefined) return steady();
+  const plain = parts.map((part) => candidateOf(asSeen(searched, best, part)));
+  if (best.operations !== undefined && load.length <= fewOperations) return plain;
+  // A single operation says too little about whether the margins are in the way.
+  const first = plain.find(({ reduction }) => reduction.operations!.length > 1);
+  return [...steady().toSpliced(steadyFirst, 0, ...(first ? [first] : [])), ...plain];
 }
 
 /** A failure without a proof may be that too little has happened, which any shorter load would show too. */
@@ -135,6 +186,3 @@ function shorterLoads({ faults, canBeginLater }: Searched, best: Reduction, proo
     return { reduction: { ...best, from, to }, name: `load ${from} ${to}`, triesMax: triesMax.others };
   });
 }
-
-/** Round times are easier to read in the saved scenario. */
-const tenths = (ms: TimeMs, round: (value: number) => number) => 100 * round(ms / 100);

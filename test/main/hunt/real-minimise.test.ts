@@ -50,29 +50,37 @@ async function minimised(
 const always = (run: Played) => Array.from({ length: 99 }, () => run);
 
 it("counts only new runs, and only those that fail in the same way", async () => {
+  // The budget is left only for this plan.
+  const earlier = { ...(await minimised([lost])).plan, tried: 5, hasRun: true };
   const {
     plan,
     scenario: small,
     run,
     phases,
-  } = await minimised([
-    lost,
-    played("violated", "1 of 7 writes is lost. B was killed."),
-    played("violated", "A stale read at B. It came late."),
-    played("violated", lost.verdict.results[0]!.found, "another expectation"),
-    played("unknown"),
-    holds,
-  ]);
-  expect(phases).toBe("smmmmm");
+  } = await minimised(
+    [
+      played("violated", "1 of 7 writes is lost. B was killed."),
+      played("violated", "A stale read at B. It came late."),
+      played("violated", lost.verdict.results[0]!.found, "another expectation"),
+      played("unknown"),
+      holds,
+    ],
+    { budget: 10, earlier },
+  );
+  expect(phases).toBe("mmmmm");
   expect(plan).toMatchObject({
-    tried: 1,
+    tried: 5,
     runs: 5,
     failed: 1,
     failedOtherwise: 2,
     unjudged: 1,
     isCutShort: false,
   });
-  expect([run, small.planned, small.expect]).toEqual([lost, undefined, [scenario.expect[0]]]);
+  expect([run?.verdict.results[0]!.found, small.planned, small.expect]).toEqual([
+    "1 of 7 writes is lost. B was killed.",
+    undefined,
+    [scenario.expect[0]],
+  ]);
 });
 
 it.each([played("unknown"), played("violated", "A stale read at B.")])(
@@ -97,11 +105,24 @@ it("divides its budget and its time", async () => {
 });
 
 it("reports what it has when the hunt ends, and goes on from there", async () => {
-  const first = await minimised([lost, lost, holds]);
-  expect(first.plan).toMatchObject({ runs: 2, failed: 1, isCutShort: true });
+  const first = await minimised([lost, lost, lost]);
+  expect(first.plan).toMatchObject({ runs: 2, failed: 2, isCutShort: true });
   const { plan, phases } = await minimised(always(lost), { earlier: { ...first.plan, hasRun: true } });
   expect(phases).toBe("mmm");
-  expect(plan).toMatchObject({ cut: { faults: [] }, tried: 1, runs: 5, failed: 4, isCutShort: false });
+  expect(plan).toMatchObject({ cut: { faults: [] }, tried: 1, runs: 5, failed: 5, isCutShort: false });
+});
+
+it("leaves a plan that has missed for one with a delay, and then for a larger one", async () => {
+  const delayed = await minimised([lost, lost, holds, ...always(lost)]);
+  expect(delayed.plan).toMatchObject({ cut: { faults: [], delayMs: 25 }, runs: 5, failed: 5, otherRuns: 2 });
+  const larger = await minimised([lost, lost, holds, holds, ...always(lost)]);
+  expect(larger.plan).toMatchObject({ runs: 5, failed: 5, otherRuns: 3 });
+  expect(larger.plan.cut.faults).toHaveLength(larger.faultsBefore);
+});
+
+it("keeps the plan that has failed most often when each has missed", async () => {
+  const { plan } = await minimised([lost, lost, holds, holds, holds, ...always(lost)]);
+  expect(plan).toMatchObject({ cut: { faults: [] }, runs: 5, failed: 4, otherRuns: 2, isCutShort: false });
 });
 
 function refuting(check: string, found: string): Played {

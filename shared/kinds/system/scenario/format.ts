@@ -61,4 +61,6 @@ export interface NamedSystem {
   readonly commands: readonly string[];
   /** How long a node may take to start. */
   readonly readyMs: number;
+  /** How long an operation may take. */
+  readonly timeoutMs?: number;
 }

@@ -12,6 +12,8 @@ const loadOf = (cited: number[], changes: Record<number, Partial<Seen["operation
     to: 40 * id + 50,
     isCited: cited.includes(id),
     hasCitedKey: cited.some((other) => other % 3 === id % 3),
+    node: `n${id % 2}`,
+    isWrite: true,
   }));
 
 /** A run fails if it has the second fault and all of `needed`. */
@@ -22,7 +24,9 @@ function shrunk(whole: Seen[], needed: number[]) {
   const search = smallerCuts({ faults, canBeginLater: true }, best, { proof, load: whole });
   for (let runs = 0, next = search.next(); !next.done && runs < 15; runs++) {
     const cut = next.value;
-    const load = whole.filter(({ operation }) => cut.operations?.includes(operation) ?? true);
+    const load = whole.filter(
+      ({ operation }) => cut.operations?.some(({ id }) => id === operation.id) ?? true,
+    );
     const fails = cut.faults.includes(1) && needed.every((id) => load.includes(whole[id - 1]!));
     if (fails) best = cut;
     next = search.next(fails ? { proof, load } : null);
@@ -35,7 +39,8 @@ it("comes down to the cited operations, their fault and their time", () => {
     faults: [1],
     operations: [97, 100],
     from: 2_800,
-    to: 4_100,
+    to: 4_000,
+    overlaps: "together",
   });
 });
 
@@ -59,4 +64,15 @@ it("still removes faults when the whole load is needed", () => {
   const load = loadOf([100]);
   const all = load.map(({ operation }) => operation.id);
   expect(shrunk(load, all)).toMatchObject({ faults: [1], operations: undefined });
+});
+
+it("tries a reset of one node in place of all, where a write at another node follows it", () => {
+  const load = loadOf([100]);
+  const faults = [{ from: 3_900, to: 3_900, resetsAll: true }];
+  const search = smallerCuts(
+    { faults, canBeginLater: true },
+    { faults: [0], from: 0, to: 6_000 },
+    { proof: null, load },
+  );
+  expect([search.next().value!.resetsOnly, search.next(null).value!.resetsOnly]).toEqual(["n1", undefined]);
 });

@@ -72,3 +72,26 @@ it("the first ten seeds of a short storm differ in their kinds of fault, and hav
   expect(new Set(kinds.flat()).size).toBe(4);
   expect(new Set(kinds.map(String)).size).toBeGreaterThanOrEqual(5);
 });
+
+it("a constant delay lasts until the last answer, and a random loss of answers becomes a certain one", () => {
+  const scenario = servers(`planned:
+  faults:
+    - { at: 1s, do: { lose-answers: { share: 0.4 } } }
+    - { at: 2s, do: { lose-answers: { share: 0 } } }
+    - { at: 3s, do: { link: { latency: { min: 0ms, max: 90ms } } } }
+    - { at: 4s, do: { link: { latency: null } } }
+    - { at: 5s, do: { isolate: A } }
+  until: 30s`);
+  const reducible = new Reducible(scenario, 1);
+  const steady = { from: 0, to: 6_000, delayMs: 50, losesFirstTo: "nodes" } as const;
+  const cut = reducible.scenarioOf({ ...steady, faults: [0] });
+  expect(reducible.faults.map(({ random }) => random)).toEqual(["answers", "delay", undefined]);
+  expect([cut.network, cut.planned!.until]).toEqual([{ latency: { kind: "constant", ms: 50 } }, undefined]);
+  expect(cut.planned!.faults.map((fault) => fault.do.value)).toEqual([
+    { callers: "nodes", times: 1 },
+    { share: 0 },
+  ]);
+  expect(parseScenario(scenarioToYaml(cut), "cut.yaml")).toEqual(cut);
+  // Only the end of the plan heals this cut.
+  expect(reducible.scenarioOf({ ...steady, faults: [2] }).planned!.until).toBe(30_000);
+});
