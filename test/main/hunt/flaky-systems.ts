@@ -100,7 +100,9 @@ export function play(system: FlakySystem, scenario: Scenario, machine: Machine, 
     };
     return {
       call,
+      as: null,
       invoked: index,
+      returned: index,
       invokedAt: from,
       returnedAt: to,
       outcome: "ok",

@@ -110,7 +110,11 @@ it("a replay repeats unique numbers in any order", () => {
   expect(numbers).toEqual([9, 4, 10]);
 });
 
-const fractions = (draw: Draw) => [draw.share(0, 1), draw.weighted({ a: 1, b: 0, c: 2 }), draw.exponential(9)];
+const fractions = (draw: Draw) => [
+  draw.share(0, 1),
+  draw.weighted({ a: 1, b: 0, c: 2 }),
+  draw.exponential(9),
+];
 
 it("a replay repeats shares, weighted names and exponential times", () => {
   for (const seed of seeds) {
