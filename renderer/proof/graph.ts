@@ -2,7 +2,7 @@
  * The graph beside a list of steps: its dots, arrows and transaction bars. Positions are counted in rows and lanes, and
  * the browser's grid turns them into pixels. So they stay right however the text wraps, also in print.
  */
-import { barsOf, type Placed, transactionNumbers } from "../../shared/explain/steps/transactions.ts";
+import { barsOf, type Placed, transactionLabels } from "../../shared/explain/steps/transactions.ts";
 import { isShown, type Row } from "./rows.ts";
 
 export interface Segment {
@@ -24,8 +24,8 @@ export interface Graph {
   readonly segments: readonly Segment[];
   /** By row. */
   readonly dots: ReadonlyMap<number, number>;
-  /** By row, a number for each transaction that shares its lane with other statements. */
-  readonly transactions: ReadonlyMap<number, number>;
+  /** By row, the labels that tell a transaction from the other statements of its lane. */
+  readonly transactions: ReadonlyMap<number, string>;
 }
 
 /** In lanes: the positions of transactions that are open on one lane at the same time. */
@@ -52,7 +52,7 @@ export function graphOf(rows: readonly Row[], lanes: readonly string[], opened: 
     segments.push({ kind: "transaction", fromRow, toRow, fromX: x, toX: x, lane: step.lane, runsOn });
     for (const { row } of members) dots.set(row, x);
   }
-  const transactions = transactionNumbers(bars);
+  const transactions = transactionLabels(bars, shown);
   return { segments: [...segments, ...arrowsOf(shown, lanes, dots)], dots, transactions };
 }
 

@@ -15,7 +15,7 @@ interface StepProps {
   readonly row: StepRow;
   readonly layout: Layout;
   readonly dot: number | undefined;
-  readonly transaction: number | undefined;
+  readonly transaction: string | undefined;
   readonly isHidden: boolean;
   readonly isSelected: boolean;
   readonly isTabStop: boolean;
@@ -126,7 +126,7 @@ function Text({ row: { step }, layout, transaction }: StepProps) {
       {fields && <span className={styles["fields"]}> {fields}</span>}
       {clientOfRow(step) && <small> by&nbsp;{step.client}</small>}
       {route && (layout.lanes.length > 0 ? <Aloud>{route}</Aloud> : <small>{route}</small>)}
-      {transaction !== undefined && <small> transaction&nbsp;{transaction}</small>}
+      {transaction !== undefined && <small> {transaction.replace(" ", "\u00A0")}</small>}
       {arrow?.lost && <span className={styles["loss"]}> {arrow.lost}&nbsp;lost</span>}
       {effects?.map((effect, index) => (
         <p key={index}>{effect}</p>

@@ -56,6 +56,7 @@ const stepSchema = object({
   state: text,
   details: list(pair(text, text)),
   arrow: object({ from: text, to: text, send: number, lost: oneOf("message", "answer") }),
+  connection: text,
   transaction: text,
   openUntil: number,
   isMinor: boolean,

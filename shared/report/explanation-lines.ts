@@ -1,6 +1,6 @@
 /** The explanation of a failure as lines of text. Every command prints it with these functions. */
 import type { Explanation } from "../explain/explanation.ts";
-import { barsOf, transactionNumbers } from "../explain/steps/transactions.ts";
+import { barsOf, transactionLabels } from "../explain/steps/transactions.ts";
 import type { Fold, Step, StepList } from "../explain/steps/types.ts";
 import {
   describeFold,
@@ -62,10 +62,10 @@ function listLines(list: StepList, columns: number): string[] {
   const positionWidth = Math.max(0, ...steps.map((step) => position(step).length));
   const laneWidth = Math.max(0, ...steps.map((step) => laneText(step).length));
   const indent = " ".repeat(positionWidth + laneWidth + 6);
-  const transactions = transactionsOf(steps);
+  const labels = labelsOf(steps);
   const stepLines = (step: Step) => {
-    const number = transactions.get(step);
-    const words = stepText(step) + (number === undefined ? "" : ` [transaction ${number}]`);
+    const label = labels.get(step);
+    const words = stepText(step) + (label === undefined ? "" : ` [${label}]`);
     const mark = step.verdict === "wrong" ? "*" : " ";
     const head = `${mark} ${position(step).padStart(positionWidth)}  ${laneText(step).padEnd(laneWidth)}  `;
     const below = [
@@ -86,10 +86,11 @@ function listLines(list: StepList, columns: number): string[] {
   ];
 }
 
-/** The numbers that the page shows before a fold is opened. */
-function transactionsOf(steps: readonly Step[]): Map<Step, number> {
-  const numbers = transactionNumbers(barsOf(steps.map((step, row) => ({ row, step }))));
-  return new Map([...numbers].map(([row, number]) => [steps[row]!, number]));
+/** The labels of transactions that the page shows before a fold is opened. */
+function labelsOf(steps: readonly Step[]): Map<Step, string> {
+  const placed = steps.map((step, row) => ({ row, step }));
+  const labels = transactionLabels(barsOf(placed), placed);
+  return new Map([...labels].map(([row, label]) => [steps[row]!, label]));
 }
 
 /** An array is a folded stretch. */

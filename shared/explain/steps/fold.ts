@@ -189,7 +189,6 @@ export function foldSteps(
       lacksTopic: _lacksTopic,
       arrival: _arrival,
       reply: _reply,
-      connection: _connection,
       openUntil,
       ...step
     } = candidate;

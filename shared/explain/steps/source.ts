@@ -38,8 +38,6 @@ export interface Candidate extends Omit<Step, "at" | "fold"> {
   readonly arrival?: number;
   /** The event at which the server answered. The answer gets its own row if a statement of another connection stands before that. */
   readonly reply?: number;
-  /** The server answers the statements of one connection in their order. */
-  readonly connection?: string;
   /** It names a key or element of the topic, or concerns all of them, as a change of the leader does. */
   readonly touches: boolean;
   /** If one step of a group touches the topic, all do. By default it is the `transaction`. */

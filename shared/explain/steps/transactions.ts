@@ -1,4 +1,4 @@
-/** The transactions among the shown rows of a list of steps. The page and the terminal give them the same numbers. */
+/** The transactions among the shown rows of a list of steps. The page and the terminal give them the same labels. */
 import type { Step } from "./types.ts";
 
 export interface Placed {
@@ -46,8 +46,27 @@ export function barsOf(placed: readonly Placed[]): Bar[] {
   return bars;
 }
 
-/** By row, a number for each transaction that shares its lane with other statements. */
-export function transactionNumbers(bars: readonly Bar[]): Map<number, number> {
+/** The statements that stand beside a bar, and are known to have used another connection. */
+function otherConnections({ members, lastRow }: Bar, placed: readonly Placed[]): Placed[] {
+  const { row: firstRow, step: first } = members[0]!;
+  if (first.connection === undefined) return [];
+  return placed.filter(
+    ({ row, step }) =>
+      firstRow < row &&
+      row <= lastRow &&
+      step.lane === first.lane &&
+      step.connection !== undefined &&
+      step.connection !== first.connection,
+  );
+}
+
+/** By row, the labels that tell a transaction from the other statements of its lane. */
+export function transactionLabels(bars: readonly Bar[], placed: readonly Placed[]): Map<number, string> {
   const overlapped = bars.filter(({ isOverlapped }) => isOverlapped);
-  return new Map(overlapped.flatMap(({ members }, index) => members.map(({ row }) => [row, index + 1])));
+  const labels = new Map<number, string>();
+  for (const bar of overlapped)
+    for (const { row } of otherConnections(bar, placed)) labels.set(row, "another connection");
+  for (const [index, { members }] of overlapped.entries())
+    for (const { row } of members) labels.set(row, `transaction ${index + 1}`);
+  return labels;
 }

@@ -45,6 +45,8 @@ export interface Step {
   /** What a click shows: the handler, the whole state, and all that was sent. */
   readonly details?: readonly (readonly [label: string, text: string])[];
   readonly arrow?: Arrow;
+  /** The statements of one connection have the same name here. The server answers them in their order. */
+  readonly connection?: string;
   /** The steps of one transaction have the same name here, and a bar joins them. */
   readonly transaction?: string;
   /** Its transaction is never finished. The bar runs on to this position, which is counted like `at`. */

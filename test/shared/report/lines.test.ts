@@ -107,6 +107,24 @@ it("numbers the transactions that overlap, and leaves out no step of a long list
   expect(lines.slice(-2)).toEqual(["  1  A  a [transaction 1]", "  1  A  b [transaction 2]"]);
 });
 
+it("says of a statement beside an open transaction that it is on another connection", () => {
+  const step = { kind: "statement", events: [], at: 1, lane: "A" } as const;
+  const steps = [
+    { ...step, text: "BEGIN", connection: "A 1", transaction: "t", openUntil: 1 },
+    { ...step, text: "answer to SELECT", connection: "A 1" },
+    { ...step, text: "COMMIT", connection: "A 2" },
+    { ...step, text: "of an older recording" },
+    { ...step, text: "elsewhere", lane: "B", connection: "B 1" },
+    { ...step, text: "afterwards", at: 2, connection: "A 2" },
+  ];
+  const list = { rule: "All steps.", unit: "step", lanes: ["A", "B"], steps } as const;
+  const lines = explanationLines({ question: "Why?", answer: "It is lost.", sentences: [], list });
+  expect(lines.filter((line) => line.endsWith("]"))).toEqual([
+    "  1  A  BEGIN [transaction 1]",
+    "  1  A  COMMIT [another connection]",
+  ]);
+});
+
 it("prints whole steps, says what is folded, and keeps a user's text on its line", () => {
   const step = { kind: "message", events: [], at: 1_500, lane: "A", text: "PING" } as const;
   const steps = [
