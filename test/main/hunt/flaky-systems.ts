@@ -27,7 +27,7 @@ export interface FlakySystem {
 }
 
 /** A request waits up to `lagMs` for its node, which then works on it for `workMs`. */
-export const machines = { quiet: { lagMs: 8, workMs: 2 }, busy: { lagMs: 30, workMs: 60 } };
+const machines = { quiet: { lagMs: 8, workMs: 2 }, busy: { lagMs: 30, workMs: 60 } };
 export type Machine = keyof typeof machines;
 
 const nodes = 3;
