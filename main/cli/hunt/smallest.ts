@@ -18,7 +18,7 @@ export function cutText(cut: Reduction): string {
 
 const searchEnds: Record<SmallestPlan["searchEnd"], string> = {
   done: "",
-  budget: "; the --budget was spent first",
+  budget: "; a larger --budget would try more",
   time: "; its share of --time was spent first",
   stopped: "; the hunt ended first",
 };
