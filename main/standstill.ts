@@ -25,7 +25,7 @@ const marginMs = 1;
 export interface Reading {
   readonly at: number;
   readonly wall: number;
-  /** The other thread's latest beat, or 0 before its first. */
+  /** The other thread's latest beat. Its creation counts as the first. */
   readonly beat: number;
   /** The latest time of seconds between two of its beats. */
   readonly silence: readonly [from: number, to: number];
@@ -34,7 +34,7 @@ export interface Reading {
 /** `sleptMs`: how much more the uptime has grown than `at`. It is asked only when the wall clock has jumped. */
 export function standstillBetween(before: Reading, after: Reading, sleptMs: () => number): Standstill | null {
   // After a standstill, this thread may run first.
-  const isStillSilent = after.beat > 0 && after.at - after.beat >= standstillMsMin;
+  const isStillSilent = after.at - after.beat >= standstillMsMin;
   const silence = isStillSilent ? [after.beat, after.at] : after.silence;
   const from = Math.max(silence[0], before.at) + marginMs;
   const to = Math.min(silence[1], after.at) - marginMs;
@@ -49,7 +49,7 @@ const beating = `
 const { times, origin } = require("node:worker_threads").workerData;
 function beat() {
   const [last, now] = [times[0], BigInt(Math.round(origin + Number(process.hrtime.bigint()) / 1e6))];
-  if (last > 0 && now - last >= ${standstillMsMin}) {
+  if (now - last >= ${standstillMsMin}) {
     Atomics.store(times, 1, last);
     Atomics.store(times, 2, now);
   }
@@ -58,10 +58,17 @@ function beat() {
 beat();
 setInterval(beat, ${beatMs});`;
 
+/** The first beat is now, so that a freeze shows even if it comes before the thread has started. */
+function sharedTimes(): BigInt64Array {
+  const times = new BigInt64Array(new SharedArrayBuffer(3 * BigInt64Array.BYTES_PER_ELEMENT));
+  times[0] = BigInt(Math.round(now()));
+  return times;
+}
+
 const uptimeLeadMs = (): number => uptime() * 1_000 - now();
 
 class Watch {
-  readonly #times = new BigInt64Array(new SharedArrayBuffer(3 * BigInt64Array.BYTES_PER_ELEMENT));
+  readonly #times = sharedTimes();
   readonly #thread: Worker;
   readonly #timer = setInterval(awakeNow, beatMs).unref();
   #last = this.#read();

@@ -23,7 +23,6 @@ describe("between two readings of the clocks", () => {
   it.each<[string, number, Partial<Reading>]>([
     ["a busy event loop", 30_000, {}],
     ["a busy machine", 2_500, { beat: 900 }],
-    ["a thread that has not begun", 30_000, { beat: 0 }],
     ["a wall clock that was set", 1_200, { wall: 3_600_000 }],
     ["a freeze that was found before", 1_200, { silence: [-14_000, 1_100] }],
   ])("does not take %s for a standstill", (_, at, more) => {

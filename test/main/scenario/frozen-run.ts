@@ -3,13 +3,9 @@
  * its report, and times on the clock of its events, as JSON.
  */
 import { execFileSync } from "node:child_process";
-import { onStandstill } from "../../../main/standstill.ts";
-
-// The watch's thread starts while the rest is loaded.
-const stopListening = onStandstill(() => undefined);
-const { runScenario } = await import("../../../main/scenario/real-run.ts");
-const { parseScenario } = await import("../../../shared/scenario/parse.ts");
-const { standstillsIn, standstillWarnings } = await import("../../../shared/trace/standstills.ts");
+import { runScenario } from "../../../main/scenario/real-run.ts";
+import { parseScenario } from "../../../shared/scenario/parse.ts";
+import { standstillsIn, standstillWarnings } from "../../../shared/trace/standstills.ts";
 
 const [text, command] = process.argv.slice(2) as [string, string];
 const { record, verdict } = await runScenario({
@@ -19,7 +15,6 @@ const { record, verdict } = await runScenario({
   version: "0.0.0",
   onProgress: ({ words }) => words.endsWith("to catch up") && execFileSync("sh", ["-c", command]),
 });
-stopListening();
 const { events, calls, span } = record;
 const isFinal = (client: string) => client.startsWith("final-");
 process.stdout.write(

@@ -26,3 +26,9 @@ export async function runHeldUpBy(shellCommand: string): Promise<Printed> {
   const args = [join(import.meta.dirname, "frozen-run.ts"), JSON.stringify(scenario), shellCommand];
   return JSON.parse((await promisify(execFile)(process.execPath, args)).stdout) as Printed;
 }
+
+/** The standstills of a process that is held up before its watch's thread has started. */
+export async function noticedAtOnce(shellCommand: string): Promise<Standstill[]> {
+  const args = [join(import.meta.dirname, "frozen-at-once.ts"), shellCommand];
+  return JSON.parse((await promisify(execFile)(process.execPath, args)).stdout) as Standstill[];
+}

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { calmMs, runHeldUpBy } from "./frozen.ts";
+import { calmMs, noticedAtOnce, runHeldUpBy } from "./frozen.ts";
 
 it.skipIf(process.platform === "win32")("a frozen lab says so, and waits the rest of its calm", async () => {
   const run = await runHeldUpBy("kill -STOP $PPID; sleep 3; kill -CONT $PPID");
@@ -8,4 +8,8 @@ it.skipIf(process.platform === "win32")("a frozen lab says so, and waits the res
   const { from, to } = run.standstills.findLast((each) => each.from < run.finalReadAt)!;
   expect(from).toBeGreaterThan(run.loadEndedAt);
   expect(run.finalReadAt - run.loadEndedAt).toBeGreaterThan(to - from + calmMs - 1);
+});
+
+it.skipIf(process.platform === "win32")("a lab notices a freeze in its very first moment", async () => {
+  expect(await noticedAtOnce("kill -STOP $PPID; sleep 3; kill -CONT $PPID")).not.toEqual([]);
 });
