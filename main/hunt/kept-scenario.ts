@@ -10,10 +10,12 @@ import { isMinimisedYaml, minimisedToYaml, scenarioToYaml } from "../../shared/s
 import { isAlgorithmFile } from "../../shared/text/code-file.ts";
 import { readJsonFile } from "../files/json.ts";
 import { kindOfFolder } from "../files/mark.ts";
+import { shellWord } from "../files/path.ts";
 import { readScenario } from "../scenario/read-scenario.ts";
 import { fullPathsOf, withRelativePaths } from "../scenario/relative-paths.ts";
 import { runFiles } from "../scenario/run-file-names.ts";
-import type { RunFacts } from "../scenario/run-files.ts";
+import { type RunFacts, RunFiles } from "../scenario/run-files.ts";
+import { codeFlag } from "./describe-gap.ts";
 import { violatedRunIn } from "./failed-run.ts";
 
 export interface KeptScenario {
@@ -36,6 +38,9 @@ const verdictSchema = z.object({
   ),
 });
 
+/** The command that plays a scenario as this run did. */
+export const commandFor = ({ world }: RunFacts): string => (world === "real" ? "run" : "simulate");
+
 /** Whether the file lies in the folder of a run or a hunt, which later runs replace. */
 export const isResult = (file: string): boolean => kindOfFolder(dirname(resolve(file))) !== null;
 
@@ -47,6 +52,10 @@ export function keptScenario(folder: string, file: string, algorithm: string | u
   const run = violatedRunIn(folder, "keep");
   const played = join(folder, runFiles.scenario);
   const read = readScenario(played);
+  if (run.files !== undefined && !new RunFiles(folder, null).has(runFiles.scenario))
+    throw badInput(
+      `${played} was changed after the run, so it may not fail. Play it, and keep that run: lightcone ${commandFor(run)} ${shellWord(played)} --seed ${run.seed}${codeFlag(read.scenario)}`,
+    );
   const { rarePaths = takesRarePaths(read.scenario), seed } = run;
   const scenario: Scenario = {
     ...read.scenario,
@@ -57,7 +66,9 @@ export function keptScenario(folder: string, file: string, algorithm: string | u
   };
   const missing = codePathsOf(scenario).find((path) => !existsSync(path));
   if (missing !== undefined)
-    throw badInput(`${played} names ${missing}, which does not exist: correct the path.`);
+    throw badInput(
+      `${played} names ${missing}, which does not exist: put it back, or correct the path and play it again.`,
+    );
   const located = {
     scenario,
     text: (isMinimisedYaml(read.text) ? minimisedToYaml : scenarioToYaml)(scenario),
@@ -66,20 +77,15 @@ export function keptScenario(folder: string, file: string, algorithm: string | u
 }
 
 /** What was found is left out, because it may have paths and ports of this machine. */
-function titleOf(
-  { name }: Scenario,
-  { seed, world }: RunFacts,
-  folder: string,
-): { name: string; about: string } {
+function titleOf({ name }: Scenario, run: RunFacts, folder: string): { name: string; about: string } {
   const { results = [] } = readJsonFile(join(folder, runFiles.verdict), verdictSchema) ?? {};
   const result = results.find(({ verdict }) => verdict === "violated");
   const check = result?.refuted?.counterExample?.check;
   const violated =
     check === undefined ? result && `the expectation that ${result.words}` : `the check "${check}"`;
-  const command = world === "real" ? "run" : "simulate";
   return {
-    name: `${name}: ${check ?? `the failure of seed ${seed}`}`.slice(0, nameMax).toWellFormed(),
-    about: `A failure that is kept as a test${violated ? `: it violated ${violated}` : ""}. Play it with "lightcone ${command}".`,
+    name: `${name}: ${check ?? `the failure of seed ${run.seed}`}`.slice(0, nameMax).toWellFormed(),
+    about: `A failure that is kept as a test${violated ? `: it violated ${violated}` : ""}. Play it with "lightcone ${commandFor(run)}".`,
   };
 }
 

@@ -8,7 +8,7 @@ import { messageOf } from "../../../shared/text/phrases.ts";
 import { isWithin, shellWord } from "../../files/path.ts";
 import { codeFlag } from "../../hunt/describe-gap.ts";
 import { isHuntFolder } from "../../hunt/hunt-folder.ts";
-import { isResult, type KeptScenario, keptScenario } from "../../hunt/kept-scenario.ts";
+import { commandFor, isResult, type KeptScenario, keptScenario } from "../../hunt/kept-scenario.ts";
 import { mergeLedgers } from "../../hunt/merge.ts";
 import { findLedgers } from "../../hunt/merged-folder.ts";
 import { print, printJson } from "../../terminal/print.ts";
@@ -86,7 +86,7 @@ function writeNew(file: string, text: string): void {
 }
 
 const runCommandOf = ({ run, scenario }: KeptScenario, file: string): string =>
-  `lightcone ${run.world === "real" ? "run" : "simulate"} ${shellWord(file)}${codeFlag(scenario)}`;
+  `lightcone ${commandFor(run)} ${shellWord(file)}${codeFlag(scenario)}`;
 
 /** For a test that imports from `lightcone/test`, and is run in this folder. */
 function testLineOf({ run, scenario }: KeptScenario, file: string): string {

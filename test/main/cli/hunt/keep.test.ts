@@ -54,6 +54,8 @@ it("says why a folder has no failure to shrink or to keep", () => {
   expect(hunted({})).toMatchObject(refusal("held, so it has no failure to shrink"));
   expect(hunted({ verdict: "unknown" })).toMatchObject(refusal("was interrupted or could not be judged"));
   expect(hunted({ verdict: "violated" })).toMatchObject(refusal("scenario.yaml --seeds 1\n"));
+  write("run/scenario.yaml", `${read("run/scenario.yaml")}\n# edited`);
+  expect(lightcone("keep run a.yaml")).toMatchObject(refusal("was changed after the run"));
   expect(hunted({ verdict: "violated", version: "0.8.0-old" })).toMatchObject(refusal("0.8.0-old made it"));
   rmSync(join(cwd, "run", "run.json"));
   expect(lightcone("hunt run")).toMatchObject(refusal("was interrupted, or is still under way"));
