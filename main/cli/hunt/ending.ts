@@ -6,6 +6,7 @@ import { reportLine, terminalColumns, whyLines } from "../run/report.ts";
 import { commandOfFailure, describeHunt, failureText, type Hunted, type Verdict } from "./outcome.ts";
 import type { LeadingFailure } from "./real.ts";
 import { type Results, untestedWarnings } from "./saw.ts";
+import { flakyWarnings } from "./smallest.ts";
 
 interface EndedHunt {
   readonly verdict: Verdict;
@@ -36,7 +37,9 @@ export function huntEnding(ended: EndedHunt): string[] {
     ...next,
     ...(page === null ? [] : [reportLine(page)]),
   ];
-  const warnings = untestedWarnings(results).map((text) => ["warning", text] as const);
+  const warnings = [...untestedWarnings(results), ...flakyWarnings(group?.minimised?.real)].map(
+    (text) => ["warning", text] as const,
+  );
   return endingLines({ finding, word: verdict, reasons, warnings }, last, terminalColumns());
 }
 

@@ -37,6 +37,15 @@ function rateText(plan: SmallestPlan): string {
     .join("; ");
 }
 
+/** A warning if the plan has not failed in all of its new runs. */
+export function flakyWarnings(plan: Pick<SmallestPlan, "runs" | "failed"> | undefined): string[] {
+  if (plan === undefined || plan.failed === plan.runs) return [];
+  const count = plan.failed === 0 ? "none" : `only ${plan.failed}`;
+  return [
+    `The plan failed in the same way in ${count} of ${plural(plan.runs, "new run")}, so as a test it may miss the bug.`,
+  ];
+}
+
 /** Nothing for a simulated run. */
 export function smallestTexts(small: MinimisedFailure | null): string[] {
   if (small?.real === undefined) return [];
