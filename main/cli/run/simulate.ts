@@ -6,6 +6,7 @@
 import { Command } from "commander";
 import { sourceOfRun } from "../../../shared/contract/source.ts";
 import { withoutVerdicts } from "../../../shared/scenario/verdict-events.ts";
+import { lateHealWarnings } from "../../../shared/scenario/expectations/late-heals.ts";
 import { takesRarePaths } from "../../../shared/scenario/rare-paths.ts";
 import type { ExpectationResult } from "../../../shared/scenario/run.types.ts";
 import { firstDifference } from "../../../shared/simulation/canonical.ts";
@@ -93,11 +94,12 @@ async function runSimulation(
   const kind = playingOf(scenario.cluster);
   const startedAt = performance.now();
   const paths = rarePaths === takesRarePaths(scenario) ? "" : ` --${rarePaths ? "" : "no-"}rare-paths`;
-  const told = { again: { command: againCommand("simulate", named, seed) + paths } };
+  const again = { command: againCommand("simulate", named, seed) + paths };
   const { result: played, left } = await withRunFolder(named, { ...flags, seed }, async () => {
     report.begin();
     const run = { scenario, seed, version, buggify: rarePaths };
     const { played, finished } = await simulateWithChanges(named, run, watcher());
+    const told = { again, warnings: lateHealWarnings(scenario, finished.record, finished.verdict) };
     return { result: { ...played, changes: finished.changes }, run: { ...finished, told } };
   });
   const { result, printed, changes, sometimes = [] } = played;
