@@ -209,19 +209,18 @@ describe("lightcone simulate", () => {
   );
 });
 
-it("warns of a pass in which no write followed a heal", () => {
-  const withHealAt = (time: string) =>
-    simulate(
-      scenario(
-        `heal-${time}.yaml`,
-        `name: heal-${time}
+const healingAt = (time: string) =>
+  scenario(
+    `heal-${time}.yaml`,
+    `name: heal-${time}
 cluster: { nodes: [A, B, C] }
 load: { for: 2s, rate: 20 }
 steps: [{ do: { isolate: C } }, { at: ${time}, do: { heal: all } }]
 expect: [{ no-lost-writes: true }]`,
-      ),
-    );
-  const [late, early] = [withHealAt("3s"), withHealAt("1s")];
+  );
+
+it("warns of a pass in which no write followed a heal", () => {
+  const [late, early] = [simulate(healingAt("3s")), simulate(healingAt("1s"))];
   expect([late.status, early.status]).toEqual([0, 0]);
   expect(late.stdout).toMatch(/^verdict: holds\nwarning +No write followed the heal/m);
   expect(early.stdout).not.toContain("No write followed");
