@@ -1,5 +1,5 @@
 /**
- * What every kind of package must be able to do: the README's three things to try, and each command that
+ * What every kind of package must be able to do: the README's lab, hunt and real server, and each command that
  * `lightcone new` suggests. The tests of the packages run the quick ones, and ./main.ts runs all.
  */
 import assert from "node:assert/strict";
@@ -22,9 +22,10 @@ interface FirstStep {
 const withoutWindow = "--no-open --load 0";
 
 function thingsToTry(): FirstStep[] {
-  const sections = textOfFile("README.md").split(/^## /m);
-  const blocks = shellBlocks(sections.find((text) => text.startsWith("Three things to try")) ?? "");
-  assert.equal(blocks.length, 3, "The README does not have three things to try.");
+  const blocks = shellBlocks(textOfFile("README.md")).filter(({ text }) =>
+    /^lightcone (?:lab|hunt|run)\b/.test(asInstalled(text.trim())),
+  );
+  assert.equal(blocks.length, 3, "The README does not have a lab, a hunt and a real server.");
   return blocks.map((block) => {
     const line = asInstalled(block.text.trim());
     const { serves, exit } = marksOf(block);

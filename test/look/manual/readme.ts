@@ -1,4 +1,4 @@
-/** The README's three things to try. Each picture is the page that its command leaves. Redis must be installed. */
+/** The README's lesson, hunt and real server. Each picture is the page that its command leaves. Redis must be installed. */
 import { spawnSync } from "node:child_process";
 import { globSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
