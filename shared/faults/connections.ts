@@ -122,6 +122,7 @@ export const connectionFaults = {
       family: "link",
       commands: ["link.reset"],
       isInstant: true,
+      aim: { isAtAll: ({ from, to }) => from === undefined && to === undefined, at: (from) => ({ from }) },
       describe: (links) => `reset the connections of ${linksText(links)}`,
       problems: pairProblems,
       storms: {
@@ -159,6 +160,14 @@ export const connectionFaults = {
       family: "link",
       commands: ["answers.lose"],
       isEnd: (loss) => loss.share === 0,
+      chance: {
+        decides: ({ share: part = 1 }) => part > 0 && part < 1,
+        without: ({ share: _share, ...loss }, callers) => ({
+          ...loss,
+          callers: loss.callers ?? callers,
+          times: 1,
+        }),
+      },
       describe: describeAnswerLoss,
       problems,
       storms: {

@@ -1,5 +1,6 @@
 /** A row of the table of faults: all that is known of one fault, except how a backend applies it. */
 import type { z } from "zod";
+import type { NodeId } from "../ids.ts";
 import type { Requirement } from "../node/features.ts";
 import { nodeId } from "../text/settings/terms.ts";
 import { describeValue, type Path, type Problem } from "../text/settings/problem.ts";
@@ -10,6 +11,8 @@ import type { StormChoice } from "./storm.ts";
 /** A backend causes all faults of a family, or none of them. */
 export const faultFamilies = ["kill", "pause", "stop", "wipe", "disk", "link", "clock"] as const;
 export type FaultFamily = (typeof faultFamilies)[number];
+
+export type Callers = "clients" | "nodes";
 
 /** `Value` is the value of its action in a scenario. */
 export interface Row<Value, Action = object> {
@@ -35,6 +38,10 @@ export interface Row<Value, Action = object> {
   problems?(value: Value, path: Path, names: NodeNames): Problem[];
   /** The action that takes it back. */
   undo?(value: Value): Action;
+  /** For shrinking, where chance may decide what it hits: whether it does, and the value that hits the first of `callers`. */
+  readonly chance?: { decides(value: Value): boolean; without(value: Value, callers: Callers): Value };
+  /** For shrinking, where it may be aimed at all nodes: whether it is, and the value that is aimed at one. */
+  readonly aim?: { isAtAll(value: Value): boolean; at(node: NodeId): Value };
   /** How Ctrl+Z offers that action. */
   offer?(node: string): Offer;
   /** The ways in which storms cause it, by their names. */

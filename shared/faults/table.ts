@@ -15,7 +15,7 @@ import { dataFaults } from "./data.ts";
 import { machineFaults } from "./machine.ts";
 import { networkFaults } from "./network.ts";
 import { processFaults } from "./process.ts";
-import { type FaultEvent, isNodeSchema, type NodeNames, type Row } from "./row.ts";
+import { type Callers, type FaultEvent, isNodeSchema, type NodeNames, type Row } from "./row.ts";
 import type { StormChoice } from "./storm.ts";
 
 /** By the name of the action. The order is that of the schema of scenarios. */
@@ -49,7 +49,7 @@ const isFaultName = (name: string): name is FaultName => Object.hasOwn(rows, nam
 export const isFault = (action: { readonly name: string }): action is ActionOf => isFaultName(action.name);
 
 /** What a row says of its fault, whatever the value of the action. */
-type FaultFacts = Omit<Row<never, ActionOf>, "describe" | "problems" | "undo" | "isEnd">;
+type FaultFacts = Omit<Row<never, ActionOf>, "describe" | "problems" | "undo" | "isEnd" | "chance" | "aim">;
 
 export const faultNamed = (name: string): FaultFacts | undefined =>
   isFaultName(name) ? rows[name] : undefined;
@@ -83,6 +83,27 @@ export const isEndOfFault = <Name extends FaultName>({ name, value }: ActionOf<N
 /** The action that takes this one back. */
 export const undoingOf = <Name extends FaultWith<"undo">>({ name, value }: ActionOf<Name>): ActionOf =>
   rows[name].undo!(value);
+
+export const isByChance = <Name extends FaultName>({ name, value }: ActionOf<Name>): boolean =>
+  rows[name].chance?.decides(value) ?? false;
+
+/** For an action that `isByChance`. */
+export const withoutChance = <Name extends FaultName>(
+  action: ActionOf<Name>,
+  callers: Callers,
+): ActionOf<Name> => ({
+  ...action,
+  value: rows[action.name].chance!.without(action.value, callers),
+});
+
+export const isAimedAtAll = <Name extends FaultName>({ name, value }: ActionOf<Name>): boolean =>
+  rows[name].aim?.isAtAll(value) ?? false;
+
+/** For an action that `isAimedAtAll`. */
+export const aimedAt = <Name extends FaultName>(action: ActionOf<Name>, node: NodeId): ActionOf<Name> => ({
+  ...action,
+  value: rows[action.name].aim!.at(node),
+});
 
 const facts: readonly FaultFacts[] = Object.values(rows);
 const byCommand = new Map(facts.flatMap((row) => row.commands.map((command) => [command, row])));

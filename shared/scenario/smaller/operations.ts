@@ -1,13 +1,13 @@
 /** Which operations of a failed run are worth repeating without the others. */
 import { isWrite } from "../../checks/evidence/touches.ts";
 import type { History, Operation } from "../../checks/types.ts";
-import { detailOf } from "../../events/typed.ts";
+import type { Callers } from "../../faults/row.ts";
 import type { TimeMs } from "../../ids.ts";
 import { isSameJson } from "../../text/canonical.ts";
-import { isLostAnswer } from "../../trace/faults/hits.ts";
+import { missedAnswersIn } from "../../trace/faults/hits.ts";
 import type { RunRecord } from "../run.types.ts";
 import type { Replayed } from "../schema/replay.ts";
-import { type Callers, distance, type Span } from "./reduction.ts";
+import { distance, type Span } from "./reduction.ts";
 
 /** An operation of the load, from its call to its return. */
 export interface Seen extends Span {
@@ -34,16 +34,14 @@ export function seenIn(
   offset: TimeMs,
 ): Seen[] {
   const writes = new Set(history.filter(isWrite).map(({ invoked }) => invoked));
-  const losses = events
-    .filter(isLostAnswer)
-    .map((event) => ({ ...detailOf(event, "answer-lost"), at: event.at - (span?.from ?? 0) }));
+  const losses = missedAnswersIn(events).map((loss) => ({ ...loss, at: loss.at - (span?.from ?? 0) }));
   return sent.flatMap(({ operation, call }) => {
     if (calls[call] === undefined) return [];
     const { invoked, invokedAt, returnedAt, outcome, call: request } = calls[call];
     const end = returnedAt ?? operation.at;
     const lost = losses.filter(({ caller, at }) => caller === request.node && invokedAt <= at && at <= end);
     // Other operations may be under way at the node. One that was answered has more likely not lost its own answer.
-    const loss = lost.find(({ ofClient = false }) => ofClient === (outcome === "unknown")) ?? lost[0];
+    const loss = lost.find(({ ofClient }) => ofClient === (outcome === "unknown")) ?? lost[0];
     return {
       operation: { ...operation, at: operation.at + offset },
       from: operation.at + offset,

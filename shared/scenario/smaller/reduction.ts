@@ -1,11 +1,16 @@
 /** A reduction of a scenario on real processes: some of the faults that one seed has drawn, and a part of its load. */
+import type { Callers } from "../../faults/row.ts";
 import {
+  aimedAt,
   faultNamed,
   type FaultWith,
   type ActionOf,
+  isAimedAtAll,
+  isByChance,
   isEndOfFault,
   isFault,
   undoingOf,
+  withoutChance,
 } from "../../faults/table.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import { planOf } from "../plan.ts";
@@ -38,7 +43,6 @@ export interface Reduction extends Span {
 }
 
 export type Overlaps = "together" | "in-turn";
-export type Callers = "clients" | "nodes";
 
 export interface FaultSpan extends Span {
   /** Set when chance decides what it does: how long it delays a message, or which answers it loses. */
@@ -82,32 +86,26 @@ function wholeFaultsOf({ faults, until }: Plan): WholeFault[] {
       entries,
       isOpen: open.has(entries),
       random: randomIn(first.do),
-      resetsAll: resetsAll(first.do),
+      resetsAll: isFault(first.do) && isAimedAtAll(first.do),
     };
   });
 }
 
-function randomIn({ name, value }: Action): FaultSpan["random"] {
-  if (name === "lose-answers")
-    return value.share !== undefined && value.share % 1 > 0 ? "answers" : undefined;
-  if (name !== "link") return undefined;
-  const { from: _from, to: _to, latency, ...others } = value;
+function randomIn(action: Action): FaultSpan["random"] {
+  if (isFault(action) && isByChance(action)) return "answers";
+  if (action.name !== "link") return undefined;
+  const { from: _from, to: _to, latency, ...others } = action.value;
   return latency && latency.kind !== "constant" && Object.keys(others).length === 0 ? "delay" : undefined;
 }
 
-const resetsAll = ({ name, value }: Action): boolean =>
-  name === "reset" && value.from === undefined && value.to === undefined;
-
 /** The action as the reduction plays it. */
 function actionIn({ delayMs, losesFirstTo, resetsOnly }: Reduction, action: Action): Action {
-  if (resetsOnly !== undefined && resetsAll(action))
-    return { name: "reset", value: { from: resetsOnly as NodeId } };
+  if (!isFault(action)) return action;
+  if (resetsOnly !== undefined && isAimedAtAll(action)) return aimedAt(action, resetsOnly as NodeId);
+  if (losesFirstTo !== undefined && isByChance(action)) return withoutChance(action, losesFirstTo);
   if (action.name === "link" && action.value.latency === null && delayMs !== undefined)
     return { name: "link", value: { ...action.value, latency: { kind: "constant", ms: delayMs } } };
-  if (action.name !== "lose-answers" || randomIn(action) === undefined || losesFirstTo === undefined)
-    return action;
-  const { share: _share, callers = losesFirstTo, ...loss } = action.value;
-  return { name: "lose-answers", value: { ...loss, callers, times: 1 } };
+  return action;
 }
 
 /** The shortest time-out of a program's clients. */

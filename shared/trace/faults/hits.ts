@@ -23,6 +23,15 @@ export interface Hits {
 /** A real server has answered, and the lab has thrown the answer away. */
 export const isLostAnswer = (event: TraceEvent): boolean => isLocal(event, "answer-lost");
 
+/** Who has missed an answer that the lab threw away, and when. `ofClient`: it was a client at the node `caller`. */
+export const missedAnswersIn = (
+  events: readonly RecordedEvent[],
+): { at: TimeMs; caller: string | undefined; ofClient: boolean }[] =>
+  events.filter(isLostAnswer).map((event) => {
+    const { caller, ofClient = false } = detailOf(event, "answer-lost");
+    return { at: event.at, caller, ofClient };
+  });
+
 export const isStopped = (event: TraceEvent): boolean =>
   event.type === "lost" ? detailOf(event, "lost").reason === "blocked" : isHeld(event) || isLostAnswer(event);
 
