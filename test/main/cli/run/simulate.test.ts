@@ -70,7 +70,7 @@ describe("lightcone simulate", () => {
     expect(first.stderr).toBe("");
     expect(first.status).toBe(0);
     expect(first.stdout).toMatch(
-      /verdict: holds\n[^]*\nagain: +lightcone simulate .* --seed 7\nreport: .*\nseed: 7\nversion: \d+\.\d+\.\d+\ntrace sha256: [0-9a-f]{64}\n$/,
+      /verdict: holds\nagain: +lightcone simulate .* --seed 7\nreport: .*\nseed: 7\nversion: \d+\.\d+\.\d+\ntrace sha256: [0-9a-f]{64}\n$/,
     );
     const sha256 = first.stdout.trimEnd().slice(-64);
     const again = simulate(
