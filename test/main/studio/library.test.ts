@@ -37,8 +37,12 @@ it("does not list the system file that lies beside a scenario", () => {
 it("says why the system file of a scenario from a browser is not found", () => {
   const bytes = Buffer.from("name: a\ncluster: { kind: ./system.yaml }");
   const library = new Library(["/own"]);
-  expect(() => library.open("a.yaml", bytes)).toThrow(/no such file\. A browser does not tell .* full path/);
-  expect(() => library.open("a.yaml", bytes, "/course/a.yaml")).toThrow(/no such file\.$/);
+  expect(() => library.open("a.yaml", bytes)).toThrow(
+    /no such file\. Correct "kind".*\. A browser does not tell .* full path/,
+  );
+  expect(() => library.open("a.yaml", bytes, "/course/a.yaml")).toThrow(
+    /no such file\. Correct "kind", whose path counts from the scenario's folder\.$/,
+  );
 });
 
 it("lists the shipped scenarios by their covers as by their whole files", () => {
