@@ -63,7 +63,8 @@ it("a server that is wrong at every second start fails in some of the new runs",
   const count = 'const fs = require("fs"); fs.appendFileSync("{here}/starts", "x")';
   const first = `${count}; if (fs.statSync("{here}/starts").size % 2) globalThis.__defineGetter__("k1", () => null)`;
   const { stdout } = await folderWith(load, "[A]", first).cli("hunt a.yaml --allow-code --jobs 1");
-  expect(stdout).toMatch(/it failed in the same way in [1-3] of [2-5] new runs; other plans did no better/);
+  expect(stdout).toContain("it failed in the same way in 2 of 5 new runs\n");
+  expect(stdout).toMatch(/^warning +The plan failed in the same way in only 2 of 5 new runs/m);
 });
 
 it("reports what it has on Ctrl+C, goes on with --resume, and is merged and set aside with both runs", async () => {
