@@ -52,5 +52,6 @@ function folderIn(root: string, rest: string, nodes = "[A, B]", first = 'console
   };
 }
 
+/** On a busy machine, the first answers alone can take the whole time. So the load also has a count. */
 export const load =
-  "load: { for: 500ms, rate: 100, keys: 1 }\ncalm: 0\nexpect: [{ check: { model: register } }]";
+  "load: { for: 500ms, minOperations: 40, rate: 100, keys: 1 }\ncalm: 0\nexpect: [{ check: { model: register } }]";

@@ -29,4 +29,4 @@ export function bookingExample(from = "", to = "") {
   return { path, run, place: `workload.ts:${text.slice(0, text.indexOf(from)).split("\n").length}: ` };
 }
 
-export const shortLoad = "load: { workload: ./workload.ts, for: 1s, rate: 100 }";
+export const shortLoad = "load: { workload: ./workload.ts, for: 1s, minOperations: 80, rate: 100 }";
