@@ -1,5 +1,5 @@
 /**
- * What every kind of package must be able to do: the README's lab, hunt and real server, and each command that
+ * What every kind of package must be able to do: the README's examples, and each command that
  * `lightcone new` suggests. The tests of the packages run the quick ones, and ./main.ts runs all.
  */
 import assert from "node:assert/strict";
@@ -7,7 +7,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect } from "../../main/client/main.ts";
-import { asInstalled, textOfFile } from "../docs/guides/guide.ts";
+import { asInstalled, commandLines, textOfFile, wordsOf } from "../docs/guides/guide.ts";
 import { marksOf, shellBlocks } from "../docs/shell-blocks.ts";
 import { isMissing, isServerMissing } from "../installed.ts";
 import type { InstalledCommand } from "./installed-command.ts";
@@ -21,27 +21,37 @@ interface FirstStep {
 
 const withoutWindow = "--no-open --load 0";
 
-function thingsToTry(): FirstStep[] {
-  const blocks = shellBlocks(textOfFile("README.md")).filter(({ text }) =>
-    /^lightcone (?:lab|hunt|run)\b/.test(asInstalled(text.trim())),
+/** Each command of Lightcone in the README's blocks. */
+function examplesOfReadme(): FirstStep[] {
+  const examples = shellBlocks(textOfFile("README.md")).flatMap((block) =>
+    commandLines(block.text)
+      .map(asInstalled)
+      .filter((line) => line.startsWith("lightcone "))
+      .map((line) => ({ line, ...marksOf(block) })),
   );
-  assert.equal(blocks.length, 3, "The README does not have a lab, a hunt and a real server.");
-  return blocks.map((block) => {
-    const line = asInstalled(block.text.trim());
-    const { serves, exit } = marksOf(block);
-    return {
-      line,
-      isSkipped: () => line.includes("redis-sentinel") && isServerMissing("redis-sentinel"),
-      async run(command) {
-        if (serves) return tryLiveLab(command, line);
-        await command.run(line, exit);
-        assert.notDeepEqual(globSync("**/report.html", { cwd: command.folder }), [], "There is no report.");
-      },
-    };
-  });
+  assert.deepEqual(
+    examples.map(({ line }) => wordsOf(line)[1]),
+    ["lab", "export", "hunt", "run"],
+    "The README's examples have changed: say here what each must leave behind.",
+  );
+  return examples.map(({ line, serves, exit }) => ({
+    line,
+    isSkipped: () => line.includes("redis-sentinel") && isServerMissing("redis-sentinel"),
+    async run(command) {
+      if (serves) return tryLiveLab(command, line);
+      await command.run(line, exit);
+      assertWritten(command, /--output (\S+)/.exec(line)?.[1] ?? "**/report.html", /^<!doctype html>/i);
+    },
+  }));
 }
 
-/** Does by commands what the README does in the window: makes a conflict, and exports it with its explanation. */
+function assertWritten({ folder }: InstalledCommand, pattern: string, beginning: RegExp): void {
+  const [file] = globSync(pattern, { cwd: folder });
+  assert.ok(file !== undefined, `There is no ${pattern}.`);
+  assert.match(readFileSync(join(folder, file), "latin1").slice(0, 100), beginning);
+}
+
+/** Does by commands what the README does in the window: makes a conflict, and exports it and the whole session. */
 async function tryLiveLab(command: InstalledCommand, line: string): Promise<void> {
   await command.serve(`${line} ${withoutWindow}`, async () => {
     const lab = await connect({ dataDir: command.dataDir });
@@ -57,7 +67,9 @@ async function tryLiveLab(command: InstalledCommand, line: string): Promise<void
   const [session] = globSync("data/sessions/*.lightcone", { cwd: command.folder });
   assert.match(await command.run(`lightcone export ${session} --outline`), /conflict/i);
   await command.run(`lightcone export ${session} --output conflict.pdf`);
-  assert.match(readFileSync(join(command.folder, "conflict.pdf"), "latin1"), /^%PDF/);
+  assertWritten(command, "conflict.pdf", /^%PDF/);
+  await command.run(`lightcone export ${session} --output session.html`);
+  assertWritten(command, "session.html", /^<!doctype html>/i);
 }
 
 /** `ends` has an entry for each suggested command: its exit code, or "serves" for a lab. */
@@ -82,7 +94,7 @@ function starter(words: string, ends: readonly (number | "serves")[], isSkipped?
 export const newWorkload: FirstStep = starter("workload seats", [0, 0]);
 
 export const firstSteps = (): FirstStep[] => [
-  ...thingsToTry(),
+  ...examplesOfReadme(),
   newWorkload,
   starter("system tiny", [0, 0, "serves"]),
   starter("application shop", [0, 1], () => isServerMissing("postgres")),
