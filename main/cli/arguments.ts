@@ -69,15 +69,3 @@ export function refuseUnreadable(command: Command, args: readonly string[]): voi
     `error: "${unreadable}" holds a letter that is not UTF-8: set the terminal to UTF-8, and give files such names`,
   );
 }
-
-/** `npm start --nodes 3` gives the flag to npm, which reports it in the environment, and passes on only the 3. */
-export function refuseWhatNpmKept(command: Command): void {
-  if (process.env["npm_lifecycle_event"] !== "start") return;
-  const kept = command.options.find(
-    ({ long }) => process.env[`npm_config_${long!.slice(2).replaceAll("-", "_")}`] !== undefined,
-  );
-  if (kept === undefined) return;
-  command.error(
-    `error: npm has kept ${kept.long} for itself: put "--" before the flags, as in npm start -- ${kept.flags}`,
-  );
-}

@@ -5,8 +5,9 @@
 import { Command } from "commander";
 import packageJson from "../../package.json" with { type: "json" };
 import { tellMistake, tellError } from "../terminal/print.ts";
-import { refuseUnreadable, refuseWhatNpmKept, addArgumentParsers } from "./arguments.ts";
+import { refuseUnreadable, addArgumentParsers } from "./arguments.ts";
 import { addExamples, addProgramHelp, subcommands } from "./help.ts";
+import { keptByNpm, refuseWhatNpmKept } from "./kept-by-npm.ts";
 import { tasks } from "./subcommands.ts";
 import { announceExitCode } from "./supervisor/supervised.ts";
 
@@ -52,6 +53,7 @@ const scenarioFields = {
 };
 
 function hintFor(command: Command, mistake: string): string {
+  if (/too many arguments|required option/.test(mistake)) return keptByNpm(command) ?? "";
   if (command.name() === "maelstrom" && mistake.includes("unknown option"))
     return 'Write "test" before the flags: lightcone maelstrom test -w WORKLOAD --bin PROGRAM';
   if (!["simulate", "run", "hunt", "export"].includes(command.name())) return "";

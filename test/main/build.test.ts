@@ -50,6 +50,9 @@ afterAll(() => rmSync(dir, { recursive: true, force: true }));
 const start = join(checkout, "main", "start.mjs");
 const options = { encoding: "utf8", cwd: dir } as const;
 
+const npm = (words: string) =>
+  spawnSync("npm", words.split(" "), { ...options, cwd: checkout, shell: process.platform === "win32" });
+
 function started(
   more: { readonly uid?: number; readonly env?: NodeJS.ProcessEnv; readonly cwd?: string } = {},
 ) {
@@ -186,13 +189,17 @@ describe("paths on the command line", () => {
   });
 
   it("that npm has kept for itself are missed", () => {
-    const { status, stderr } = spawnSync("npm", ["start", "--nodes", "3"], {
-      ...options,
-      cwd: checkout,
-      shell: process.platform === "win32",
-    });
-    expect(stderr).toMatch(/^error: npm has kept --nodes for itself: .* npm start -- --nodes <count>$/m);
-    expect(status).toBe(2);
+    const { status, stderr } = npm("start --nodes 3");
+    // From version 12 on, npm refuses the flag itself.
+    const [code, message] =
+      Number.parseInt(npm("--version").stdout, 10) >= 12
+        ? [1, "Unknown cli flag:\nnpm error   - --nodes\n"]
+        : [
+            2,
+            'npm has kept --nodes for itself: put "--" before the flags, as in npm start -- --nodes <count>\n',
+          ];
+    expect(stderr).toContain(message);
+    expect(status).toBe(code);
   });
 
   it("are taken from the folder of the script where a script of another package calls the command", () => {
