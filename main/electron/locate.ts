@@ -21,6 +21,9 @@ const isInstalled = basename(root) === "app.asar.unpacked";
 const silenceMsMax = 5_000;
 const trialMsMax = 20_000;
 
+/** The server was silent for too long. It may still work: a proxy that scans a file sends nothing until it has all. */
+class StalledDownload extends Error {}
+
 /** The facts on which the answer depends; tests pass their own. */
 export interface Machine {
   readonly platform: string;
@@ -99,7 +102,7 @@ const versionIn = (folder: string) => readJson(folder, "package.json")["version"
 
 /**
  * Makes sure that the binary is here and starts. `onProgress` gets the downloaded share, from 0 to 1, and is not called
- * when nothing has to be downloaded. Resolves with null, or with one sentence that says why the binary cannot be used.
+ * when nothing has to be downloaded. Resolves with null, or with a message that says why the binary cannot be used.
  */
 export async function fetchElectron(onProgress: (share: number) => void): Promise<string | null> {
   if (electronBinary() === null) {
@@ -108,7 +111,9 @@ export async function fetchElectron(onProgress: (share: number) => void): Promis
       // The installer finds the download in the cache, checks it again and unpacks it.
       await promisify(execFile)(process.execPath, [join(packageDir, "install.js")]);
     } catch (error) {
-      return `Electron's binary could not be fetched (${reasonOf(error)}).`;
+      const advice =
+        error instanceof StalledDownload ? ' Run "npx install-electron", which waits longer.' : "";
+      return `Electron's binary could not be fetched (${reasonOf(error)}).${advice}`;
     }
   }
   const binary = electronBinary();
@@ -120,7 +125,10 @@ async function download(onProgress: (share: number) => void): Promise<void> {
   const { downloadArtifact } = await import("@electron/get");
   const silence = new AbortController();
   const watch = () =>
-    setTimeout(() => silence.abort(new Error(`nothing came for ${silenceMsMax / 1000} s`)), silenceMsMax);
+    setTimeout(
+      () => silence.abort(new StalledDownload(`nothing came for ${silenceMsMax / 1000} s`)),
+      silenceMsMax,
+    );
   let timer = watch();
   const getProgressCallback = async ({ percent }: { percent: number }) => {
     clearTimeout(timer);

@@ -85,7 +85,7 @@ describe.skipIf(skipped(electronBinary() !== null, "Electron is here already"))(
   it("says that the source refused", async () => {
     answer = (response) => response.writeHead(404).end();
     const sentence = await fetchElectron(() => {});
-    expect(sentence).toMatch(/^Electron's binary could not be fetched \(Response code 404/);
+    expect(sentence).toMatch(/^Electron's binary could not be fetched \(Response code 404.*\)\.$/);
   });
 
   it("says that nobody answers there", async () => {
@@ -110,7 +110,9 @@ describe.skipIf(skipped(electronBinary() !== null, "Electron is here already"))(
     await reached.promise;
     await vi.advanceTimersByTimeAsync(4_999);
     await vi.advanceTimersByTimeAsync(1);
-    expect(await sentence).toBe("Electron's binary could not be fetched (nothing came for 5 s).");
+    expect(await sentence).toBe(
+      `Electron's binary could not be fetched (nothing came for 5 s). Run "npx install-electron", which waits longer.`,
+    );
     expect(shares).toEqual(moment === "in the middle" ? [0.25] : []);
   });
 
