@@ -89,14 +89,22 @@ jobs:
 
   install:
     strategy:
+      fail-fast: false
       matrix:
-        node: [20, 22, 24]
+        include:
+          - { node: 20, npm: 10 }
+          - { node: 22, npm: 11 }
+          - { node: 24, npm: 12 }
     runs-on: ubuntu-24.04
-    timeout-minutes: 20
+    timeout-minutes: 40
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with: { node-version: "${{ matrix.node }}" }
+      # Into a folder of its own, because an npm that replaces itself can lose modules that it still needs.
+      - run: |
+          npm install -g --prefix "$RUNNER_TEMP/npm" npm@${{ matrix.npm }}
+          echo "$RUNNER_TEMP/npm/bin" >> "$GITHUB_PATH"
       - run: sudo .ci/tools
       - run: .ci/install
 

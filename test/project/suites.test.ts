@@ -51,6 +51,11 @@ it("the site waits only for Linux, and a release for every system", () => {
   expect(jobs.release.needs).toEqual(expect.arrayContaining(["linux", "other-systems"]));
 });
 
+it("the workflow installs with each version of npm that the manual names", () => {
+  const named = /with npm (\d.*?)\./.exec(read("docs/install.md"))![1]!.match(/\d+/g)!.map(Number);
+  expect(jobs.install.strategy.matrix.include.map(({ npm }: { npm: number }) => npm)).toEqual(named);
+});
+
 it.each(["ci", "nightly"])("the workflow %s names the versions of its images", (name) => {
   expect(read(`.github/workflows/${name}.yml`)).not.toContain("-latest");
 });
