@@ -14,8 +14,9 @@ const pages = pagesOfManual();
 
 /** The only commands that no test runs as they stand. */
 const notRun = [
-  // .ci/install runs it with a prefix of its own.
+  // .ci/install runs them with a prefix of its own.
   "npm install -g .",
+  "npm uninstall -g lightcone",
   // It downloads. The workflow of each push runs it.
   "npx install-electron",
   // They need Docker's engine. test/engines builds the Dockerfile with buildah, and starts the services with podman.

@@ -65,8 +65,8 @@ export function follow(instruction: Instruction, folder: string): Printed {
     pasted(instruction.line);
     return { ...quiet, stdout: readFileSync(join(folder, file!), "utf8") };
   }
-  if (instruction.line === "npm install --save-dev git+ADDRESS") {
-    // The package under test stands in for that of the repository, which .ci/install installs.
+  if (instruction.line === "npm install --save-dev ./lightcone-VERSION.tgz") {
+    // The package under test stands in for the tarball, which .ci/install installs.
     mkdirSync(join(folder, "node_modules"));
     symlinkSync(join(import.meta.dirname, "..", ".."), join(folder, "node_modules", "lightcone"), "junction");
     return quiet;
