@@ -39,6 +39,7 @@ const { values, positionals } = parseArgs({
     "every-step": { type: "boolean", default: false },
     lecture: { type: "boolean", default: false },
     manual: { type: "boolean", default: false },
+    help: { type: "boolean", default: false },
   },
 });
 const [folder] = positionals;
@@ -164,7 +165,9 @@ async function lookAt(url: string, size: string): Promise<void> {
   }
 }
 
-if (values.manual) {
+if (values.help) {
+  process.stdout.write(usage);
+} else if (values.manual) {
   setup();
   await takeManualPictures(positionals);
 } else if (folder === undefined) {
