@@ -55,7 +55,7 @@ const untilFinding = (folder: string) =>
 
 /** Returns the number of seeds that the shard had run when it was interrupted. */
 function seedsAtInterrupt(log: string): number {
-  const [, done] = /(\d+) of \d+ seeds of shard .*\nEnded because it was interrupted/.exec(log) ?? [];
+  const [, done] = /(\d+) of \d+ seeds of shard .*\n +Ended because it was interrupted/.exec(log) ?? [];
   expect(Number(done), log).toBeLessThan(seeds / shards);
   return Number(done);
 }
@@ -157,8 +157,8 @@ describe("on Slurm", () => {
     rmSync(reader.path("hunt/shard-2-of-3"), { recursive: true });
     expect(await reader.run("lightcone hunt merge hunt || [ $? = 3 ]")).toContain("again with --array=15.");
     await submit("15");
-    expect(reader.read("hunt/merge.log")).toBe(
-      "3 of 3 seeds run, 0 failed. Merged 3 ledgers into hunt/merged.",
+    expect(reader.read("hunt/merge.log")).toContain(
+      "\nverdict: holds\n  3 of 3 seeds run, 0 failed. Merged 3 ledgers into hunt/merged.",
     );
   });
 });
@@ -214,7 +214,9 @@ describe("the workflow for GitHub Actions", () => {
 
     for (const shard of matrix) expect(await runJob(jobs.shard.steps, shard)).toBe(0);
     expect(await runJob(jobs.merge.steps)).toBe(1);
-    expect(reader.read("summary.md")).toContain(`\n    ${last} of ${last} seeds run`);
+    expect(reader.read("summary.md")).toContain(
+      `\n    verdict: violated\n      ${last} of ${last} seeds run`,
+    );
     expect(ledgerOf(reader.path("artifacts/merged")).failures).toEqual(
       alone.failures.filter(({ seed }) => seed <= last),
     );
