@@ -189,7 +189,8 @@ describe("paths on the command line", () => {
   });
 
   it("that npm has kept for itself are missed", () => {
-    const { status, stderr } = npm("start --nodes 3");
+    // Under `npm run -s`, this npm would inherit the silence.
+    const { status, stderr } = npm("start --loglevel=error --nodes 3");
     // From version 12 on, npm refuses the flag itself.
     const [code, message] =
       Number.parseInt(npm("--version").stdout, 10) >= 12
