@@ -3,6 +3,7 @@ import { formatRequest, type Format, formatRead } from "../trace/clients/operati
 import { asRecorded, errorName, noSuchKey, preconditionFailed } from "./answers/errors.ts";
 import { isReading, isUpdating, takesNoValue } from "./functions.ts";
 import { placeOf } from "./models/model.ts";
+import { placeInFile } from "./place.ts";
 import { inShort, type Value, isMap, isSame } from "./value.ts";
 import type { Blame, EventRef, History, ModelOptions, Operation, Refutation, Verdict } from "./types.ts";
 import { nameOf } from "./reading/edn.ts";
@@ -76,8 +77,8 @@ export const did = (operation: Operation) =>
 
 /** The same clause without the process. */
 export function describeOperation(operation: Operation): string {
-  const { line } = operation;
-  return `${describeCall(operation)}${line === undefined ? "" : ` (line ${line})`}`;
+  const place = placeInFile(operation);
+  return `${describeCall(operation)}${place === undefined ? "" : ` (${place})`}`;
 }
 
 const pastTenses = new Map([

@@ -52,6 +52,8 @@ export interface Operation {
   readonly returnedNs: number | null;
   /** Line of the invocation in the file, from 1; absent when there was no file. */
   readonly line?: number;
+  /** Only if operations share a line of the file: the invocation's `index`, or else its position in the file, from 0. */
+  readonly index?: number;
   /** Marks a read that was made after the system had time to settle. */
   readonly isFinal?: true;
   /** For an operation of a user's workload, whose name tells nothing. */

@@ -1,4 +1,5 @@
 /** The steps of a history without a recording: the operations on the violated key, and the faults. Each process is a lane. */
+import { placeInFile } from "../checks/place.ts";
 import type { CounterExample, FaultInterval, History, Operation } from "../checks/types.ts";
 import { type Focus, focusOn, describeFocus } from "./steps/focus.ts";
 import { foldSteps } from "./steps/fold.ts";
@@ -81,11 +82,11 @@ const faultRows = ({ name, from, to, fromMs, toMs }: TimedFault): Row[] => [
 
 /** One row, or the call and the return if other rows lie between them. */
 function operationRows(operation: Operation, focus: Focus, isSplit: boolean): Row[] {
-  const { id, process, line, node, invoked, returned, invokedNs, returnedNs } = operation;
+  const { id, process, node, invoked, returned, invokedNs, returnedNs } = operation;
   const words = describeOperationStep(operation, focus);
   const lane = /^\d+$/.test(process) ? `process ${process}` : process;
   const common = { kind: "operation", lane, group: String(id) } as const;
-  const fields = [line && `line ${line}`, node && `at ${node}`].filter(Boolean).join(", ");
+  const fields = [placeInFile(operation), node && `at ${node}`].filter(Boolean).join(", ");
   const called = isSplit ? { text: `${words.text} is called` } : words;
   const call = {
     operation,

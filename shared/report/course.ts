@@ -1,5 +1,6 @@
 /** Turns a history, or the events of a run without clients, into the bars that a report's page draws. */
 import { answered, asked } from "../checks/describe.ts";
+import { placeInFile } from "../checks/place.ts";
 import type { FaultInterval, History, Operation } from "../checks/types.ts";
 import { labLane, type RecordedEvent } from "../events/event.ts";
 import { naturalOrder, timeOrder } from "../trace/event-log.ts";
@@ -68,8 +69,8 @@ export function courseOfHistory(
       isProof: ({ invoked }) => guilty.has(invoked),
       laneOf: ({ process }) => process,
       barOf(operation, lane) {
-        const { outcome, f, node, line } = operation;
-        const where = [node && `at ${node}`, line && `line ${line}`].filter(Boolean).join(", ");
+        const { outcome, f, node } = operation;
+        const where = [node && `at ${node}`, placeInFile(operation)].filter(Boolean).join(", ");
         return [
           lane,
           ...spanOf(operation),

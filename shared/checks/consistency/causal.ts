@@ -19,6 +19,7 @@ import { asSentence, plural } from "../../text/phrases.ts";
 import { type Access, type Accesses, accessesOf, isWriting } from "./accesses.ts";
 import { CausalOrder, type Cyclic, pathBetween, shortestCycle } from "./causal-order.ts";
 import { inTime, type Tick, untimed } from "../in-time.ts";
+import { placeInFile } from "../place.ts";
 import { ReplacedValues } from "./replaced-values.ts";
 import { cutShort, shrink } from "../shrink.ts";
 import { StaleReads } from "./stale-reads.ts";
@@ -113,8 +114,7 @@ export function judgeCausal(
   return verdicts.valid(`Every read agrees with its causal past (${plural(history.length, "operation")}).`);
 }
 
-const placeOf = ({ line, process }: Operation) =>
-  line === undefined ? processName(process) : `line ${line}`;
+const placeOf = (operation: Operation): string => placeInFile(operation) ?? processName(operation.process);
 
 /** `stale` is null when `order` is a cycle. */
 function findPattern(

@@ -5,7 +5,7 @@
 import { prepositionOf } from "../../trace/clients/operation-words.ts";
 import { asSentence, plural } from "../../text/phrases.ts";
 import { asked, keyName, processName } from "../describe.ts";
-import { type CompiledObject, lost, type Model, shortened, workOn } from "../models/model.ts";
+import { type CompiledObject, lost, type Model, placeOf, shortened, workOn } from "../models/model.ts";
 import { asRecorded } from "../answers/errors.ts";
 import type { Blame, Operation, Order } from "../types.ts";
 import { listed } from "../../text/listed.ts";
@@ -41,10 +41,7 @@ function namesOf(operations: readonly Operation[]): readonly string[] {
   const names = operations.map(nameOf);
   return names.map((name, index) => {
     const isAlone = names.every((other, at) => at === index || other !== name);
-    const { id, line } = operations[index]!;
-    return isAlone
-      ? `the ${name}`
-      : `the ${name} (${line === undefined ? `operation ${id}` : `line ${line}`})`;
+    return isAlone ? `the ${name}` : `the ${name} (${placeOf(operations[index]!)})`;
   });
 }
 

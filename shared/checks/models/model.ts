@@ -7,6 +7,7 @@
  * an operation without an answer whose effect nobody saw can be left out. Both keep the verdict exactly as it is and
  * make the search small.
  */
+import { placeInFile } from "../place.ts";
 import type { History, Operation } from "../types.ts";
 import { listed } from "../../text/listed.ts";
 import { canonical, isList, type Value } from "../value.ts";
@@ -137,9 +138,9 @@ export const workOn = (text: string): number => 1 + (text.length >>> 5);
 /** The state for all states in which no answer of this history is possible until an operation overwrites everything. */
 export const lost = "\u0000lost";
 
-/** The position of an operation for messages: "line 12" or "operation 5". */
-export const placeOf = (operation: Operation) =>
-  operation.line === undefined ? `operation ${operation.id}` : `line ${operation.line}`;
+/** The position of an operation for messages: "line 12", "index 7" or "operation 5". */
+export const placeOf = (operation: Operation): string =>
+  placeInFile(operation) ?? `operation ${operation.id}`;
 
 export function unknownFunction(model: string, functions: readonly string[], operation: Operation): Error {
   return new Error(

@@ -23,6 +23,8 @@ export type LineType = (typeof lineTypes)[number];
 export interface HistoryLine {
   /** Line number from 1. */
   readonly line: number;
+  /** Its `index`, or else its position in the file, from 0. See ./places.ts. */
+  readonly citedIndex: number;
   readonly process: string;
   readonly type: LineType;
   readonly f: string;
@@ -106,7 +108,11 @@ export const functionIn = ({ f, value = null }: Fields): Value | undefined =>
   f ?? (isList(value) && value.every(isStep) ? "txn" : undefined);
 
 /** Reads the common fields, and all that count on a line of the nemesis. Throws FieldError. */
-export function historyLine(line: number, fields: Fields, notation: Notation): Line {
+export function historyLine(
+  { line, citedIndex }: Pick<Line, "line" | "citedIndex">,
+  fields: Fields,
+  notation: Notation,
+): Line {
   const { process = null, type, key = null, value = null, time = null, index = null } = fields;
   const f = functionIn(fields);
   const name = processName(process);
@@ -118,6 +124,7 @@ export function historyLine(line: number, fields: Fields, notation: Notation): L
   if (isMap(key) && notation === json) throw new FieldError("key", "must be a string or a number");
   const found: Line = {
     line,
+    citedIndex,
     process: name,
     type: lineType,
     f,

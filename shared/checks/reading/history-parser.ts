@@ -14,6 +14,7 @@ import type { LineOrder } from "./line-order.ts";
 import { nemesis, type NemesisLine } from "./nemesis.ts";
 import { OtherFields } from "./other-fields.ts";
 import { Pairing } from "./pairing.ts";
+import { type Place, Places } from "./places.ts";
 import type { History } from "../types.ts";
 import { isMap, type Value } from "../value.ts";
 
@@ -21,15 +22,18 @@ import { isMap, type Value } from "../value.ts";
 export abstract class HistoryParser {
   protected readonly file: string;
   readonly #notation: Notation;
+  readonly #places: Places;
   readonly #pairing: Pairing;
   readonly #others: OtherFields;
   /** One note for each known field that was ignored. */
   readonly #ignored = new Map<string, string>();
+  #entries = 0;
 
   constructor(file: string, notation: Notation, order?: LineOrder, slackNs = 0) {
     this.file = file;
     this.#notation = notation;
-    this.#pairing = new Pairing(file, { ...(order && { order }), slackNs });
+    this.#places = new Places(file);
+    this.#pairing = new Pairing(file, this.#places, { ...(order && { order }), slackNs });
     this.#others = new OtherFields(notation);
   }
 
@@ -47,18 +51,21 @@ export abstract class HistoryParser {
   protected add(map: Value, line: number): void {
     const notation = this.#notation;
     if (!isMap(map)) throw this.error(line, `an operation is ${notation.map}, such as ${notation.example}`);
+    const position = this.#entries++;
+    const place = { line, citedIndex: typeof map["index"] === "number" ? map["index"] : position };
+    if (map["type"] === "invoke") this.#places.invocationIn(line);
     try {
-      this.#pairing.add(this.#lineOf(map, line));
+      this.#pairing.add(this.#lineOf(map, place));
     } catch (error) {
       throw error instanceof FieldError
-        ? this.error(line, `${notation.name(error.field)} ${error.message}`)
+        ? this.#places.error(place, `${notation.name(error.field)} ${error.message}`)
         : error;
     }
   }
 
   protected finish(): History {
     const { problem } = this.#others;
-    if (problem !== null) throw this.error(problem.line, problem.text);
+    if (problem !== null) throw this.#places.error(problem.line, problem.text);
     return this.#pairing.finish();
   }
 
@@ -66,8 +73,8 @@ export abstract class HistoryParser {
     return new HistoryError(this.file, line, problem);
   }
 
-  #lineOf(fields: Fields, number: number): HistoryLine {
-    const line = historyLine(number, fields, this.#notation);
+  #lineOf(fields: Fields, place: Place): HistoryLine {
+    const line = historyLine(place, fields, this.#notation);
     if (line.process === nemesis) return line;
     for (const field in fields) {
       if (commonFields.has(field) || fields[field] === null) continue;
@@ -77,7 +84,7 @@ export abstract class HistoryParser {
         else take(line, fields[field]!);
       } catch (error) {
         if (!(error instanceof UnusableField)) throw error;
-        const note = `The field ${this.#notation.name(field)} (line ${number}) was ignored: it ${error.message}.`;
+        const note = `The field ${this.#notation.name(field)} (${this.#places.ofEntry(place)}) was ignored: it ${error.message}.`;
         if (!this.#ignored.has(field)) this.#ignored.set(field, note);
       }
     }

@@ -10,8 +10,9 @@
 import type { Mutable } from "../../mutable.ts";
 import { nameOf } from "./edn.ts";
 import { isReading, isUpdating, takesNoValue } from "../functions.ts";
-import { HistoryError } from "./history-error.ts";
+import type { HistoryError } from "./history-error.ts";
 import type { HistoryLine } from "./history-line.ts";
+import type { Places } from "./places.ts";
 import type { Operation } from "../types.ts";
 import { inShort, isList, isMap, type Value } from "../value.ts";
 
@@ -45,28 +46,29 @@ const mayBeElements = (f: string, [, second]: Pair): boolean =>
   isReading(f) && second !== null && !isList(second);
 
 export class IndependentKeys {
-  readonly #file: string;
+  readonly #places: Places;
   /** The first return for another key, in case that the pairs turn out to be keys. */
   #misfit: HistoryError | null = null;
   /** The same among the reads whose answer may also be a list of two elements without the key. */
   #doubtful: HistoryError | null = null;
   readonly notes: string[] = [];
 
-  constructor(file: string) {
-    this.#file = file;
+  constructor(places: Places) {
+    this.#places = places;
   }
 
   /** Compares the key of a return with that of its request. */
-  returned(operation: Operation, { line, type, value }: HistoryLine): void {
+  returned(operation: Operation, ending: HistoryLine): void {
+    const { type, value } = ending;
     const { f, input } = operation;
     if (this.#misfit !== null || !isPair(input) || !isPair(value) || value[0] === input[0]) return;
     const isDoubtful = type === "ok" && mayBeElements(f, value);
     if ((isDoubtful && this.#doubtful !== null) || !mayHaveKey(operation)) return;
     const [asked, answered] = [nameOf(input[0]), nameOf(value[0])];
     if (asked === answered) return;
-    const problem = `${f} returns for key ${answered}, but the ${f} of line ${operation.line} was for ${asked}`;
-    if (isDoubtful) this.#doubtful = new HistoryError(this.#file, line, problem);
-    else this.#misfit = new HistoryError(this.#file, line, problem);
+    const problem = `${f} returns for key ${answered}, but the ${f} of ${this.#places.ofOperation(operation)} was for ${asked}`;
+    if (isDoubtful) this.#doubtful = this.#places.error(ending, problem);
+    else this.#misfit = this.#places.error(ending, problem);
   }
 
   /** Takes the pairs of all operations apart, if they are keys. Throws HistoryError. */
@@ -75,9 +77,9 @@ export class IndependentKeys {
     const keyed = operations.find(asksForKey);
     if (plain !== undefined) {
       if (keyed === undefined) return;
-      throw this.#error(
+      throw this.#places.errorOfOperation(
         plain,
-        `this ${plain.f} has no pair [key value], but the ${keyed.f} of line ${keyed.line} has one; write the key of every operation in the same way`,
+        `this ${plain.f} has no pair [key value], but the ${keyed.f} of ${this.#places.ofOperation(keyed)} has one; write the key of every operation in the same way`,
       );
     }
     if (keyed === undefined && !operations.some(suggestsKey)) return this.#keepPairs(operations);
@@ -98,7 +100,7 @@ export class IndependentKeys {
   #keepPairs(operations: readonly Operation[]): void {
     const read = operations.find(({ f, key }) => isReading(f) && key === null);
     if (read !== undefined) {
-      throw this.#error(
+      throw this.#places.errorOfOperation(
         read,
         `${inShort(read.input)} may be a key with its value, or one value; invoke a read with [key null] in the first case, and with null in the second`,
       );
@@ -107,9 +109,5 @@ export class IndependentKeys {
       this.notes.push(
         "Every value is a pair. Each counts as one value, because no read is invoked with [key null].",
       );
-  }
-
-  #error({ line }: Operation, problem: string): HistoryError {
-    return new HistoryError(this.#file, line ?? null, problem);
   }
 }

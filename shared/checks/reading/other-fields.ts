@@ -109,11 +109,12 @@ export class OtherFields {
   }
 
   /** Why the history is refused, once all its lines are known. */
-  get problem(): { readonly line: number; readonly text: string } | null {
+  get problem(): { readonly line: HistoryLine; readonly text: string } | null {
     const found = [...this.#alone.values()].find((each) => each !== null);
     if (found === undefined) return null;
     const { name } = this.#notation;
-    const { line, type, f } = found.line;
+    const { line } = found;
+    const { type, f } = line;
     const text = `this ${type} of a ${f} has ${name(found.field)} but no ${name("value")}; put its value in ${name("value")}, also if it is null`;
     return { line, text };
   }

@@ -14,6 +14,8 @@ import type { HistoryLine } from "./history-line.ts";
 import { IndependentKeys } from "./independent-keys.ts";
 import { inOrderOf, type LineOrder } from "./line-order.ts";
 import { nemesis, type NemesisLine } from "./nemesis.ts";
+import type { Places } from "./places.ts";
+import { capitalised } from "../../text/phrases.ts";
 import { SharedSteps } from "../transactions/shared-steps.ts";
 import type { History, Operation } from "../types.ts";
 import { canonical } from "../value.ts";
@@ -44,6 +46,7 @@ export class Pairing {
   /** The nemesis is not a client, so its lines are not operations. They are complete after `finish`. */
   readonly nemesisLines: NemesisLine[] = [];
   readonly #file: string;
+  readonly #places: Places;
   readonly #rules: PairingRules;
   /** Lines that wait until all lines are known and can be sorted. */
   readonly #waiting: HistoryLine[] = [];
@@ -61,10 +64,11 @@ export class Pairing {
   #index = -1;
 
   /** `file` is the name used in errors. */
-  constructor(file: string, rules: PairingRules) {
+  constructor(file: string, places: Places, rules: PairingRules) {
     this.#file = file;
+    this.#places = places;
     this.#rules = rules;
-    this.#keys = new IndependentKeys(file);
+    this.#keys = new IndependentKeys(places);
   }
 
   /** What was not used, or could have been read in another way. They are complete after `finish`. */
@@ -79,7 +83,7 @@ export class Pairing {
       if (line[order] !== null) this.#waiting.push(line);
       else if (line.process === nemesis)
         this.#waiting.push({ ...line, [order]: this.#waiting.at(-1)?.[order] ?? 0 });
-      else throw this.#error(line.line, `there is no ${order} to order this line by`);
+      else throw this.#places.error(line, `there is no ${order} to order this line by`);
       return;
     }
     if (order === undefined) this.#checkOrder(line);
@@ -96,6 +100,7 @@ export class Pairing {
     if (this.#operations.length === 0) {
       throw new HistoryError(this.#file, null, "there is no operation in it, so there is nothing to check");
     }
+    this.#places.giveIndexes(this.#operations);
     this.#keys.separate(this.#operations);
     return this.#operations;
   }
@@ -112,19 +117,20 @@ export class Pairing {
     if (line.error !== undefined && (line.type === "invoke" || line.type === "ok"))
       this.#ignore(
         "error",
-        `Line ${line.line} has an error, which was not checked, because its type is ${line.type}: an operation that failed is fail or info.`,
+        `${capitalised(this.#places.ofEntry(line))} has an error, which was not checked, because its type is ${line.type}: an operation that failed is fail or info.`,
       );
     if (line.type === "invoke") this.#invoke(line);
     else this.#return(line);
   }
 
   /** Checks the order of the file against the index of a line, or against its time when it has no index. */
-  #checkOrder({ line, process, type, time, index }: HistoryLine): void {
+  #checkOrder(line: HistoryLine): void {
+    const { process, type, time, index } = line;
     if (process === nemesis) return;
     if (index !== null) {
-      if (index === this.#index) throw this.#error(line, `index ${index} is given twice`);
+      if (index === this.#index) throw this.#places.error(line, `index ${index} is given twice`);
       if (index < this.#index) {
-        throw this.#error(
+        throw this.#places.error(
           line,
           `index ${index} comes after ${this.#index}; where the lines of one history were mixed up, --order index sorts them, but several histories in one file must be checked one by one`,
         );
@@ -135,7 +141,7 @@ export class Pairing {
     // Two invocations, or two returns, may swap places without changing which operations overlap.
     const latest = type === "invoke" ? this.#returnedTime : this.#invokedTime;
     if (time !== null && time < latest - Math.min(this.#rules.slackNs, latest * slackShare)) {
-      throw this.#error(
+      throw this.#places.error(
         line,
         `time runs backwards, from ${latest} to ${time} ns; if the file holds several logs that one clock timed, sort them with --order time, and if each line was written when it happened, say --order lines`,
       );
@@ -146,9 +152,9 @@ export class Pairing {
     const { line, process, clientName, f, key, value, time, isFinal, token, node, events } = invocation;
     const open = this.#underWay.get(process);
     if (open) {
-      throw this.#error(
-        line,
-        `process ${process} invokes ${f} while its ${open.f} of line ${open.line} has not returned; give each client that works at the same time a process of its own`,
+      throw this.#places.error(
+        invocation,
+        `process ${process} invokes ${f} while its ${open.f} of ${this.#places.ofOperation(open)} has not returned; give each client that works at the same time a process of its own`,
       );
     }
     const operation: Mutable<Operation> = {
@@ -170,36 +176,41 @@ export class Pairing {
     if (invocation.if !== undefined) operation.if = invocation.if;
     if (node !== undefined) operation.node = node;
     if (events !== undefined) operation.events = events;
+    this.#places.addOperation(invocation);
     this.#operations.push(operation);
     this.#underWay.set(process, operation);
   }
 
   #return(ending: HistoryLine): void {
-    const { line, process, type, f, key, value, time, error, reason, version, node, events } = ending;
+    const { process, type, f, key, value, time, error, reason, version, node, events } = ending;
     const operation = this.#underWay.get(process);
     if (operation === undefined) {
-      throw this.#error(
-        line,
+      throw this.#places.error(
+        ending,
         `${type} of ${f} by process ${process}, which has nothing under way; its invocation is missing`,
       );
     }
-    const asked = () => `the ${operation.f} of line ${operation.line}`;
-    if (operation.f !== f) throw this.#error(line, `${f} returns, but process ${process} is in ${asked()}`);
+    const asked = () => `the ${operation.f} of ${this.#places.ofOperation(operation)}`;
+    if (operation.f !== f)
+      throw this.#places.error(ending, `${f} returns, but process ${process} is in ${asked()}`);
     if (key !== null && operation.key !== key) {
-      throw this.#error(
-        line,
+      throw this.#places.error(
+        ending,
         `${f} returns for key ${key}, but ${asked()} was for ${operation.key ?? "no key"}`,
       );
     }
     const changed = changedField(operation, ending);
     if (changed === "if") {
-      throw this.#error(
-        line,
+      throw this.#places.error(
+        ending,
         `the field if belongs on the invocation, and a return may only repeat it; see ${asked()}`,
       );
     }
     if (changed !== null)
-      this.#ignore(changed, `The field ${changed} (line ${line}) was ignored: it belongs on the invocation.`);
+      this.#ignore(
+        changed,
+        `The field ${changed} (${this.#places.ofEntry(ending)}) was ignored: it belongs on the invocation.`,
+      );
     this.#keys.returned(operation, ending);
     this.#underWay.delete(process);
     operation.returnedNs = time;
@@ -219,9 +230,5 @@ export class Pairing {
 
   #ignore(field: string, note: string): void {
     if (!this.#ignored.has(field)) this.#ignored.set(field, note);
-  }
-
-  #error(line: number, problem: string): HistoryError {
-    return new HistoryError(this.#file, line, problem);
   }
 }

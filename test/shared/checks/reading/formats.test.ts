@@ -40,7 +40,8 @@ function withoutKey(entry: Entry): Entry {
   return rest;
 }
 
-const withoutLines = (history: History) => history.map((operation) => ({ ...operation, line: undefined }));
+const withoutLines = (history: History) =>
+  history.map((operation) => ({ ...operation, line: undefined, index: undefined }));
 
 const scalar = fc.constantFrom<unknown>(0, 1, "x", "a b");
 const anyValue = fc.oneof(
