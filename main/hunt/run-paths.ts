@@ -1,12 +1,13 @@
 /**
  * The paths in the scenario.yaml of a hunt's run. They count from the run's folder, so that a copy of the project tests
  * that copy. So they are written anew whenever the hunt moves the folder, from the full paths that the recording has.
+ * For a move by somebody else, the file also notes those: see ../scenario/former-paths.ts.
  */
 import { join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import { closing } from "../files/with-file.ts";
-import { withRelativePaths } from "../scenario/relative-paths.ts";
+import { withFormerPaths } from "../scenario/former-paths.ts";
 import { runFiles } from "../scenario/run-file-names.ts";
 import { holdsCopy, rewriteRunFile, RunFiles } from "../scenario/run-files.ts";
 import { SessionFile } from "../sessions/file.ts";
@@ -28,7 +29,7 @@ function recordedScenario(folder: string, place: string): string | undefined {
       (session) => session.source,
     );
     if (source === null) return undefined;
-    return withRelativePaths({ text: source.text, scenario: parseScenario(source.text, source.file) }, place);
+    return withFormerPaths({ text: source.text, scenario: parseScenario(source.text, source.file) }, place);
   } catch (error) {
     if (error instanceof LabError || error instanceof ScenarioError) return undefined;
     throw error;

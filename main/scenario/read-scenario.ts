@@ -12,11 +12,17 @@ import {
 } from "../../shared/scenario/recognise.ts";
 import { problemOfFolders } from "../files/folder-names.ts";
 import { decodeText, readText, TextError } from "../files/text.ts";
+import { followMove } from "./former-paths.ts";
 import type { ScenarioText } from "./kind-files.ts";
 import { locateCode } from "./locate-code.ts";
 
 /** A scenario has at most 2^20 characters of at most four bytes each. One with a plan may use all these bytes. */
 const bytesMax = 4 * 2 ** 20;
+
+interface ReadScenario extends ScenarioText {
+  /** The full paths that it uses, because it was moved away from the files that it names. */
+  readonly formerPaths?: readonly string[];
+}
 
 /** Throws TextError. */
 export const readScenarioText = (file: string, name: string): string => readText(file, { bytesMax, name });
@@ -26,7 +32,7 @@ export const readScenarioText = (file: string, name: string): string => readText
  * if known, the line. In the result, files of code have their full paths. A scenario that `isRecorded` is read for
  * its recording, so it may lack its system file.
  */
-export function readScenario(file: string, name: string = file, isRecorded = false): ScenarioText {
+export function readScenario(file: string, name: string = file, isRecorded = false): ReadScenario {
   return scenarioIn(readScenarioText(file, name), name, dirname(file), isRecorded);
 }
 
@@ -47,11 +53,13 @@ export function recogniseScenario(bytes: Buffer, name: string, folder: string): 
 }
 
 /** Like `readScenario`, for a text whose relative paths count from `folder`. */
-export function scenarioIn(text: string, name: string, folder: string, isRecorded = false): ScenarioText {
+export function scenarioIn(written: string, name: string, folder: string, isRecorded = false): ReadScenario {
+  const { text, formerPaths } = followMove(written, folder);
   if (looksLikeClusterFile(text)) throw new ScenarioError(name, null, `this is ${clusterFileAdvice}`);
   if (looksLikeSystemFile(text)) throw new ScenarioError(name, null, `this is ${systemFileAdvice}`);
   const scenario = parseScenario(text, name);
   const problem = problemOfFolders(scenario.cluster.nodes);
   if (problem !== null) throw new ScenarioError(name, null, problem);
-  return locateCode({ text, scenario }, folder, name, isRecorded);
+  const located = locateCode({ text, scenario }, folder, name, isRecorded);
+  return formerPaths.length === 0 ? located : { ...located, formerPaths };
 }

@@ -22,7 +22,7 @@ export function withRelativePaths({ text, scenario }: ScenarioText, folder: stri
 }
 
 /** A path that shares only the root with the folder stays: /usr/bin/python3 does not move with a project. */
-function pathFrom(folder: string, path: string): string {
+export function pathFrom(folder: string, path: string): string {
   let top = folder;
   while (dirname(top) !== parse(top).root) top = dirname(top);
   if (!isWithin(top, path)) return path;

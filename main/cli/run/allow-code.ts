@@ -25,7 +25,11 @@ export async function readAgreedScenario(
   flags: CodeFlags,
   world: World,
 ): Promise<ScenarioText> {
-  const read = readScenario(file);
+  const { formerPaths, ...read } = readScenario(file);
+  if (formerPaths !== undefined)
+    tell(
+      `${file} was moved away from the files that it names, so it uses ${formerPaths.map(escapeLine).join(", ")}. To test other files, correct its paths.`,
+    );
   const onlyReal = whyOnlyReal(read.scenario.cluster);
   if (world !== "real" && onlyReal !== null) throw new LabError("refused", onlyReal);
   await agreeToCode(file, codeFilesOf(read.scenario), flags, codePathsOf(read.scenario));

@@ -62,6 +62,8 @@ it("a failed run names the hunt that shrinks it to a few operations, which are k
   expect(quickly(`${hunt} --seeds 1..2`).stderr).toContain("--seeds is for a search");
   quickly("hunt merge hunt-run-a-1 --out all/merged");
   expect(read("all/merged/seed-1-smallest/scenario.yaml")).toContain('"../../../set.mjs"');
+  cpSync(join(cwd, smallest), join(cwd, "moved.yaml"));
+  expect(quickly("run moved.yaml").stderr).toMatch(/was moved away .* uses .*set\.mjs[^]*add --allow-code/);
   expect(quickly(/^keep: +lightcone (.*)/m.exec(stdout)![1]!).status).toBe(0);
 
   const copy = folderWith("");
