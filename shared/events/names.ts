@@ -242,7 +242,7 @@ export const labEvents = {
     virtualNodes: optional(number),
     /** Settings of replication that differ from the usual ones. */
     replication: optional(jsonObject),
-    /** Present in labs since version 0.2.0, whose requests have `load` and `options`, and in runs that record them too. */
+    /** Present in labs since version 0.4.0, whose requests have `load` and `options`, and in runs that record them too. */
     clockStore: optional(text),
     /** Present when the lab's nodes are simulated. */
     simulated: mark,

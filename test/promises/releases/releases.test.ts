@@ -51,6 +51,12 @@ it.each(exceptions)(
   },
 );
 
+it("the steps before an upgrade stand under released versions", () => {
+  const versions = Array.from(page.matchAll(/^### .*?(\d+\.\d+\.\d+)$/gm), ([, version]) => version!);
+  expect([...released.keys()].map((name) => name.split("-")[0])).toEqual(expect.arrayContaining(versions));
+  expect(versions).toContain("0.8.0");
+});
+
 it.skipIf(hasNoHistory())("each release has its surface as it was first committed", () => {
   expect(rewrittenFiles(surfacesFolder), "A release does not change: restore these files").toEqual([]);
   const tagged = git("tag", "--merged", "HEAD", "--list", "v[0-9]*").split("\n").filter(Boolean);

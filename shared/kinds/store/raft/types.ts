@@ -67,7 +67,7 @@ interface LogEnd {
 
 export interface VoteAnswer {
   readonly granted: boolean;
-  /** Only for the trace: no member acts on it, and versions before 0.7.2 do not send it. */
+  /** Only for the trace: no member acts on it, and versions before 0.8.0 do not send it. */
   readonly refusal?: VoteRefusal;
 }
 
