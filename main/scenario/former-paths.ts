@@ -39,15 +39,12 @@ export function followMove(written: string, folder: string): { text: string; for
   const paths = Array.from(written.matchAll(comments), ([, relative, full]) => ({
     relative: JSON.parse(relative!) as string,
     full: JSON.parse(full!) as string,
-  })).filter(({ relative }) => text.search(placesOf(relative)) !== -1);
+  })).filter(({ relative, full }) => replacePath(text, relative, full) !== text);
   // A missing directory does not show a move: a run may be going to make it.
   const isMoved = paths.some(({ relative, full }) => !existsSync(resolve(folder, relative)) && isFile(full));
   if (!isMoved) return { text, formerPaths: [] };
   return {
-    text: paths.reduce(
-      (rest, { relative, full }) => rest.replaceAll(placesOf(relative), () => escaped(full)),
-      text,
-    ),
+    text: paths.reduce((rest, { relative, full }) => replacePath(rest, relative, full), text),
     formerPaths: paths.map(({ full }) => full),
   };
 }
@@ -57,4 +54,7 @@ const isFile = (path: string): boolean => existsSync(path) && statSync(path).isF
 const escaped = (path: string): string => JSON.stringify(path).slice(1, -1);
 
 /** A path is a whole text in quotes, or the value of a program's flag, as in "--plan=../plan.txt". */
-const placesOf = (path: string): RegExp => new RegExp(`(?<=["=])${RegExp.escape(escaped(path))}(?=")`, "g");
+const replacePath = (text: string, from: string, to: string): string =>
+  text
+    .replaceAll(`"${escaped(from)}"`, () => `"${escaped(to)}"`)
+    .replaceAll(`=${escaped(from)}"`, () => `=${escaped(to)}"`);
