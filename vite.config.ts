@@ -1,10 +1,11 @@
 import react from "@vitejs/plugin-react";
 import { isAscii } from "node:buffer";
-import { globSync, readdirSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { basename, isAbsolute, join, normalize, relative } from "node:path";
 import { build, defineConfig, normalizePath, type Plugin, type Rolldown, type UserConfig } from "vite";
 import manifest from "./package.json" with { type: "json" };
 import { browserTargets, failureFile, polyfills } from "./main/browsers/plugins.ts";
+import { modulesOf, ownLicence, thirdPartyLicences } from "./main/licences/plugins.ts";
 import { sitePlugins } from "./main/site/plugins.ts";
 
 /** Paths are absolute: a build gives the same files wherever it is started. */
@@ -15,9 +16,10 @@ const sqlite: Plugin = {
   name: "sqlite",
   generateBundle() {
     const cwd = at("node_modules", "better-sqlite3");
-    for (const file of globSync(["package.json", "LICENSE", "lib/**/*.js", "prebuilds/*.node"], { cwd })) {
+    for (const file of globSync(["package.json", "lib/**/*.js", "prebuilds/*.node"], { cwd })) {
       const fileName = join("better-sqlite3", file).replaceAll("\\", "/");
-      this.emitFile({ type: "asset", fileName, source: readFileSync(join(cwd, file)) });
+      const originalFileName = join(cwd, file);
+      this.emitFile({ type: "asset", fileName, originalFileName, source: readFileSync(originalFileName) });
     }
   },
 };
@@ -26,8 +28,9 @@ const sqlite: Plugin = {
 const resvg: Plugin = {
   name: "resvg",
   generateBundle() {
-    const source = readFileSync(at("node_modules", "@resvg", "resvg-wasm", "index_bg.wasm"));
-    this.emitFile({ type: "asset", fileName: "resvg.wasm", source });
+    const originalFileName = at("node_modules", "@resvg", "resvg-wasm", "index_bg.wasm");
+    const source = readFileSync(originalFileName);
+    this.emitFile({ type: "asset", fileName: "resvg.wasm", originalFileName, source });
   },
 };
 
@@ -127,13 +130,6 @@ const bundleOf = (program: "worker" | "cli"): Plugin => ({
   },
 });
 
-/** The ids of all modules of a build. A module may hold the text of another build. */
-const modulesOf = (context: Rolldown.PluginContext): string[] =>
-  [...context.getModuleIds()].flatMap((id) => [
-    id,
-    ...((context.getModuleInfo(id)?.meta["bundled"] as string[] | undefined) ?? []),
-  ]);
-
 /** Lists the files of the checkout that a build has read, so that main/build.mjs knows when to repeat it. */
 const listInputs: Plugin = {
   name: "list-inputs",
@@ -147,37 +143,7 @@ const listInputs: Plugin = {
   },
 };
 
-/** The texts that must travel with every copy of what a build takes out of node_modules: code, styles and fonts. */
-const licences: Plugin = {
-  name: "licences",
-  generateBundle() {
-    const folders = modulesOf(this).flatMap(
-      (id) => /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+(?=[\\/])/.exec(id.replace(/^\0/, "")) ?? [],
-    );
-    const packages = [...new Set(folders)].map((folder) => {
-      const { name, version, license, author } = JSON.parse(
-        readFileSync(join(folder, "package.json"), "utf8"),
-      );
-      const files = readdirSync(folder).filter((file) => /^(licen[cs]e|notice|copying)/i.test(file));
-      if (files.length === 0 && !license) this.error(`${name} does not say under which licence it is.`);
-      const notices = files.map((file) => readFileSync(join(folder, file), "utf8").trim());
-      // Its package.json is all that some packages say.
-      if (files.length === 0) notices.push(`Copyright ${author?.name ?? author ?? `the authors of ${name}`}`);
-      return { title: `${name} ${version} (${license})`, text: notices.join("\n\n") };
-    });
-    // Packages whose notices are the same to the letter stand above one copy.
-    const texts = [...Map.groupBy(packages, ({ text }) => text)].map(
-      ([text, same]) =>
-        `${same
-          .map(({ title }) => title)
-          .sort()
-          .join("\n")}\n\n${text}\n`,
-    );
-    if (texts.length === 0) return;
-    const source = texts.sort().join(`\n${"-".repeat(80)}\n\n`);
-    this.emitFile({ type: "asset", fileName: "THIRD-PARTY-LICENSES.txt", source });
-  },
-};
+const licences = thirdPartyLicences(at());
 
 const pages = ["index.html", "desktop.html", "page.html", "report.html"].map((name) => at("renderer", name));
 
@@ -244,7 +210,7 @@ const builds: Record<string, UserConfig> = {
   renderer: {
     root: at("renderer"),
     base: "./",
-    plugins: [react(), polyfills, failureFile, licences, listInputs],
+    plugins: [react(), polyfills, failureFile, licences, ownLicence(at()), listInputs],
     resolve: slimFontkit,
     build: {
       outDir: at("dist", "renderer"),
@@ -276,7 +242,7 @@ const builds: Record<string, UserConfig> = {
   site: {
     root: at("renderer"),
     base: "./",
-    plugins: [react(), polyfills, licences, sitePlugins(at(), onlyWhatIsUsed)],
+    plugins: [react(), polyfills, licences, ownLicence(at()), sitePlugins(at(), onlyWhatIsUsed)],
     resolve: slimFontkit,
     build: {
       outDir: at("dist", "site"),

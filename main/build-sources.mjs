@@ -13,10 +13,14 @@ const sourceNames = [
   "vite.config.ts",
   "tsconfig.json",
   "package.json",
+  "LICENSE",
 ];
 
 /** The settings of the build, on which every part depends. */
 const settings = /^(vite\.config\.ts|package\.json|main\/build.*|main\/browsers\/.*|(.*\/)?tsconfig\.json)$/;
+
+/** The texts of licences, and the code that lists them. Each part has a list of its own. */
+const licences = /^(LICENSE|main\/licences\/.*|.*\/OFL\.txt)$/;
 
 /** The window also reads files that are not modules, and finds the shipped algorithms by a pattern. */
 const windowFolders = /^(renderer|assets\/algorithms)\//;
@@ -46,7 +50,10 @@ export function digestsOf(root, files) {
   return (part, inputs) => {
     const read = new Set(inputs);
     const matters = ([name]) =>
-      read.has(name) || settings.test(name) || (part === "renderer" && windowFolders.test(name));
+      read.has(name) ||
+      settings.test(name) ||
+      licences.test(name) ||
+      (part === "renderer" && windowFolders.test(name));
     return hash("sha256", hashes.filter(matters).join("\n"));
   };
 }

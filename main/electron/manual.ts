@@ -83,7 +83,6 @@ function licences(root: string): Chapter {
     ["Lightcone", join(root, "LICENSE")],
     ["Libraries and fonts of the window", join(root, "dist", "renderer", "THIRD-PARTY-LICENSES.txt")],
     ["Libraries of the lab", join(root, "dist", "main", "THIRD-PARTY-LICENSES.txt")],
-    ["SQLite for Node", join(root, "dist", "main", "better-sqlite3", "LICENSE")],
     ["Electron", join(ofElectron, app.isPackaged ? "LICENSE.electron.txt" : "LICENSE")],
   ] as const;
   const texts = parts

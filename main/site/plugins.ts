@@ -110,7 +110,6 @@ const page = (root: string): Plugin => ({
         icon: readFileSync(join(root, "renderer", "base", "icon.svg"), "utf8"),
       });
       this.emitFile({ type: "asset", fileName: "index.html", source });
-      this.emitFile({ type: "asset", fileName: "LICENSE.txt", source: readFileSync(join(root, "LICENSE")) });
     },
   },
 });

@@ -30,5 +30,6 @@ export function* tailOf({ parts, licences }: Viewer): Generator<string> {
   for (const { name, text, imports } of parts)
     yield block(blockTypes.viewer, text, ` id="${name}" data-imports="${imports.join(" ")}"`);
   yield `<script>${loader}</script>\n`;
-  yield `<template id="licences">\n${licences.split(/\r?\n/).map(markupOf).join("\n")}</template>\n</html>\n`;
+  // Line ends and tabs stay as they are.
+  yield `<template id="licences">\n${licences.replaceAll(/[^\r\n\t]+/g, markupOf)}</template>\n</html>\n`;
 }

@@ -24,7 +24,7 @@ interface ViewerPart {
 export interface Viewer {
   /** The style, then the entry, then the other modules. */
   readonly parts: readonly ViewerPart[];
-  /** The notices that must travel with every copy of the libraries and fonts. */
+  /** The notices that must travel with every copy of Lightcone, its libraries and its fonts. */
   readonly licences: string;
 }
 
@@ -100,6 +100,6 @@ export function viewerIn(rendererDir: string, lazy: readonly string[], entry = "
   const style = styleIn(rendererDir).replaceAll(/@font-face\{[^}]*\}/g, embedded);
   return {
     parts: [{ name: nameOf("style.css"), text: style, imports: [] }, ...modules],
-    licences: read(rendererDir, "THIRD-PARTY-LICENSES.txt"),
+    licences: `Lightcone\n\n${read(rendererDir, "LICENSE.txt")}\nLibraries and fonts\n\n${read(rendererDir, "THIRD-PARTY-LICENSES.txt")}`,
   };
 }

@@ -39,6 +39,7 @@ beforeAll(() => {
     "vite.config.ts",
     "tsconfig.json",
     "package.json",
+    "LICENSE",
     "dist",
   ]) {
     cpSync(join(root, name), join(checkout, name), { recursive: true });
@@ -119,6 +120,7 @@ describe("a checkout", () => {
     ["main/cli/program.ts", ["main"]],
     ["main/electron/preload.ts", ["preload"]],
     ["shared/pictures/handouts/fonts/Inter-Bold.woff", ["main", "renderer"]],
+    ["main/licences/texts/MIT.txt", ["client", "main", "preload", "renderer"]],
     ["shared/not-imported.ts", []],
   ])("builds only the parts that read %s", (source, expected) => {
     writeFileSync(join(checkout, "vite.config.ts"), copyingConfig);

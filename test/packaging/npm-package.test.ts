@@ -31,6 +31,7 @@ import { entries } from "../project/library/entries.ts";
 import { stock } from "../shared/kinds/store/tables/user/modules.ts";
 import { skipped } from "../skipped.ts";
 import { newWorkload } from "./first-steps.ts";
+import { bundledFiles, listIn, packagesOf, withoutText } from "../main/licences/contents.ts";
 import { InstalledCommand } from "./installed-command.ts";
 
 const root = join(import.meta.dirname, "..", "..");
@@ -75,14 +76,17 @@ describe("the package of npm", () => {
   });
 
   it("holds the licences of everything in it, fonts included", () => {
-    const texts = globSync("**/{LICENSE,THIRD-PARTY-LICENSES.txt}", { cwd: installed }).sort();
+    const texts = globSync("**/{LICENSE,LICENSE.txt,THIRD-PARTY-LICENSES.txt}", { cwd: installed }).sort();
     expect(texts.map((name) => name.replaceAll("\\", "/"))).toEqual([
       "LICENSE",
       "dist/client/THIRD-PARTY-LICENSES.txt",
       "dist/main/THIRD-PARTY-LICENSES.txt",
-      "dist/main/better-sqlite3/LICENSE",
+      "dist/renderer/LICENSE.txt",
       "dist/renderer/THIRD-PARTY-LICENSES.txt",
     ]);
+    const programs = join(installed, "dist", "main");
+    const packages = [...packagesOf(bundledFiles(programs)), "better-sqlite3"];
+    expect(withoutText(listIn(programs), packages)).toEqual([]);
   });
 
   it("holds the whole manual, with its subfolders and pictures", () => {

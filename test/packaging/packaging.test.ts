@@ -171,9 +171,10 @@ describe("a packed application", () => {
       "dist/renderer",
       "package.json",
     ]);
-    for (const part of ["main", "renderer"]) {
+    for (const part of ["client", "main", "renderer"]) {
       expect(archived()).toContain(`dist/${part}/THIRD-PARTY-LICENSES.txt`);
     }
+    expect(archived()).toContain("dist/renderer/LICENSE.txt");
     expect(archived().filter((file) => file.endsWith(".map"))).toEqual([]);
   });
 

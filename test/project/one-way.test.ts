@@ -44,6 +44,7 @@ const ways: readonly Way[] = [
       "main/transfer/viewer.ts": "files of the build",
       "main/electron/locate.ts": "files of the package electron",
       "main/lab/processes/process-host.ts": "a file of the system",
+      "main/licences/list.ts": "files of the project and of its packages",
       "main/site/plugins.ts": "a file of the project",
       "renderer/base/bytes.ts": "the window's place for it",
       "renderer/site/packing.ts": "texts that the product packed",

@@ -175,12 +175,7 @@ desktopSuite(
       const manual = await window.webContents.page;
       await manual.getByRole("img").first().waitFor();
       await manual.getByRole("navigation").getByRole("link", { name: "Licences" }).click();
-      for (const name of [
-        "Lightcone",
-        "Libraries and fonts of the window",
-        "Libraries of the lab",
-        "SQLite for Node",
-      ])
+      for (const name of ["Lightcone", "Libraries and fonts of the window", "Libraries of the lab"])
         await manual.getByRole("heading", { name, exact: true }).waitFor();
       await manual.getByRole("navigation").getByRole("link", { name: "Installing", exact: true }).click();
       await manual.getByRole("heading", { name: "The desktop application" }).waitFor();

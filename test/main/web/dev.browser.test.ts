@@ -14,7 +14,8 @@ import { launchBrowser } from "../../browser.ts";
 import { liveSign } from "../../renderer/shell/ways.ts";
 
 const root = join(import.meta.dirname, "../../..");
-const copied = "assets dist main renderer shared package.json package-lock.json tsconfig.json vite.config.ts";
+const copied =
+  "assets dist main renderer shared LICENSE package.json package-lock.json tsconfig.json vite.config.ts";
 
 function copyCheckout(): string {
   const copy = realpathSync(mkdtempSync(join(tmpdir(), "lightcone-dev-")));

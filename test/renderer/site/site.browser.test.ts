@@ -12,6 +12,7 @@ import { beginByHand, click, forgetfulAcceptor, takeDiskAway } from "../kinds/al
 import { simulateSettings } from "../compare/first-experiment.ts";
 import { listScenarios } from "../shell/ways.ts";
 import { slideIn } from "../slides/ways.ts";
+import { bundledFiles, listIn, packagesOf, read, root, withoutText } from "../../main/licences/contents.ts";
 import { bytesOf, serve, siteBytesMax, slideText } from "./built-site.ts";
 import { testCluster } from "./cluster/test-cluster.ts";
 import { hashOfAlgorithm, hashOnCommandLine, scenarioFolder } from "./command-line.ts";
@@ -33,9 +34,13 @@ it("is small, and has its licences and no source maps", () => {
   expect(bytesOf(site)).toBeLessThanOrEqual(siteBytesMax);
   const others = [...site.sizes.keys()].filter((name) => !name.endsWith(".js"));
   expect(others.toSorted()).toEqual(["LICENSE.txt", "THIRD-PARTY-LICENSES.txt", "index.html"]);
-  const licences = readFileSync(join(site.folder, "THIRD-PARTY-LICENSES.txt"), "utf8");
-  for (const name of ["react-dom", "yaml", "sucrase", "@fontsource-variable/inter"])
-    expect(licences).toContain(name);
+  expect(read(site.folder, "LICENSE.txt")).toBe(read(root, "LICENSE"));
+  // The site is the window with a worker that compiles algorithms, and without the connection to a lab.
+  const ofWindow = packagesOf(bundledFiles(join(root, "dist", "renderer"))).filter(
+    (name) => name !== "msgpackr",
+  );
+  const packages = [...ofWindow, "sucrase", "acorn", "@fontsource-variable/inter", "rolldown"];
+  expect(withoutText(listIn(site.folder), packages)).toEqual([]);
 });
 
 it("opens on the lessons below any path, gives the traces of the command line, and reaches no other host", async () => {
