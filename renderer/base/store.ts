@@ -69,7 +69,7 @@ export interface Rates {
 export interface LabStore extends Prefs {
   /** "refused": another lab runs at this page's address and does not know the page's token. */
   readonly connected: "connecting" | "open" | "lost" | "refused";
-  /** The connection is open, but the lab has not answered for some seconds. */
+  /** The lab has not answered for some seconds, although no connection was lost. */
   readonly isLabFrozen: boolean;
   readonly connection: LabConnection | null;
   readonly files: Files | null;

@@ -1,11 +1,33 @@
 import { CircleOff, Unplug } from "lucide-react";
+import { useEffect, useState } from "react";
 import { kinds } from "../base/kind-views.ts";
+import { scheduleInWindow } from "../base/schedule.ts";
 import { lacksCluster, useLab } from "../base/store.ts";
 import styles from "../base/ui/banner.module.css";
+
+/** The top bar tells of a short standstill. A banner would move the picture for it. */
+const shortStandstillMs = 10_000;
+
+/** Says what to do about a lab that does not answer. A window that has no picture yet says it at once. */
+function NoAnswer({ hasPicture }: { readonly hasPicture: boolean }) {
+  const [isLong, setIsLong] = useState(false);
+  useEffect(() => scheduleInWindow(shortStandstillMs, () => setIsLong(true)), []);
+  if (hasPicture && !isLong) return null;
+  return (
+    <div className={styles["lost"]} role="alert">
+      <Unplug aria-hidden />
+      <span>
+        <b>Waiting for the lab.</b> This window keeps asking, and goes on by itself. If you stopped the lab
+        with Ctrl+Z, type <code>fg</code> in its terminal. If it has ended, start it again.
+      </span>
+    </div>
+  );
+}
 
 /** Notes about the picture: it is old, it is not being recorded, or some events are still missing. */
 export function Banners() {
   const connected = useLab((state) => state.connected);
+  const isLabFrozen = useLab((state) => state.isLabFrozen);
   const mode = useLab((state) => state.mode);
   const loading = useLab((state) => state.loading);
   const trouble = useLab(({ lab }) =>
@@ -15,6 +37,9 @@ export function Banners() {
   );
   return (
     <>
+      {isLabFrozen && (connected === "connecting" || connected === "open") && (
+        <NoAnswer hasPicture={connected === "open"} />
+      )}
       {connected === "lost" && (
         <div className={styles["lost"]} role="alert">
           <Unplug aria-hidden />

@@ -13,6 +13,7 @@ import { releaseFocusAfterClicks } from "../base/pointer-focus.ts";
 import { loadPrefs, prefsOf, samePrefs, savePrefs } from "../base/prefs.ts";
 import { withPageRuns } from "../base/session/page-runs.ts";
 import { watchLab } from "../base/session/lab-watch.ts";
+import { withRepeatedReads } from "../base/session/repeated-reads.ts";
 import { startSessionLoop } from "../base/session/session-loop.ts";
 import { labStore } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
@@ -38,7 +39,7 @@ export function startWindow(connection: LabConnection, files: Files | null): voi
   document.addEventListener("keydown", handleKey);
   releaseFocusAfterClicks();
   for (const { start } of kinds) start?.();
-  exposeIdle(startSessionLoop(withPageRuns(connection), files));
+  exposeIdle(startSessionLoop(withPageRuns(withRepeatedReads(connection)), files));
   const { isPage, isSite } = labStore.getState();
   // These two follow their own addresses.
   if (!isPage && !isSite) followBrowserHistory();

@@ -99,9 +99,10 @@ export class Feed implements SessionFeed {
       if (run === this.#run) await this.#readPast(run);
       if (run === this.#run) this.#sink.progress(null);
     } catch (error) {
+      if (run !== this.#run) return;
       // Reading the missing pages will also return these events.
       this.#waiting = [];
-      if (run === this.#run) this.#sink.failed(error);
+      this.#sink.failed(error);
     } finally {
       if (run === this.#run) this.#isRunning = false;
     }
@@ -125,7 +126,9 @@ export class Feed implements SessionFeed {
     else this.#deliver(events);
   }
 
+  /** A reading that is under way ends, so that the next one begins with the events that were missed. */
   disconnected(): void {
+    this.stop();
     this.#isBehind = true;
   }
 

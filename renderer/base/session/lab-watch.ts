@@ -1,6 +1,7 @@
 /**
- * Notices a lab that is frozen while its connection stays open. A quiet lab is asked for its state, because a cluster
- * without gossip has nothing to say. Ticks are counted instead of time, so a page that has slept blames nobody.
+ * Notices a lab that is frozen while its connection stays open, or that has never answered. A quiet lab is asked for its
+ * state, because a cluster without gossip has nothing to say. Ticks are counted instead of time, so a page that has
+ * slept blames nobody.
  */
 import type { LabConnection } from "../../../shared/contract/contract.ts";
 import { labStore } from "../store.ts";
@@ -28,7 +29,8 @@ export function watchLab(connection: LabConnection): () => void {
     if (answer.status === "fulfilled") heard();
   };
   const timer = setInterval(() => {
-    quietTicks = labStore.getState().connected === "open" ? quietTicks + 1 : 0;
+    const { connected } = labStore.getState();
+    quietTicks = connected === "open" || connected === "connecting" ? quietTicks + 1 : 0;
     setFrozen(quietTicks >= frozenAfterTicks);
     if (quietTicks >= askEveryTicks && !isAsking) void ask();
   }, tickMs);

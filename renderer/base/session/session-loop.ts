@@ -1,14 +1,16 @@
 import type { LabConnection } from "../../../shared/contract/contract.ts";
+import { LabError } from "../../../shared/contract/errors.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import type { Files } from "../host/files.ts";
 import { labClock } from "../lab-clock.ts";
 import { createMeter } from "../meter.ts";
 import { labStore } from "../store.ts";
-import { showToast } from "../toasts.ts";
+import { closeErrors, showToast } from "../toasts.ts";
 import type { PageMemory } from "./feed.ts";
 import { OpenSessions } from "./open-sessions.ts";
 
 const measureEveryMs = 1_000;
+const joinAgainMs = 1_000;
 /** 13 to 26 minutes at the usual load. */
 const usualMemory: PageMemory = { kept: 125_000, reach: 40_000 };
 
@@ -27,6 +29,7 @@ export function startSessionLoop(
   memory: PageMemory = usualMemory,
 ): SessionLoop {
   const sessions = new OpenSessions(connection, memory);
+  const joining = new Joining(connection, sessions);
   const meter = createMeter();
   let lastEventAt = labClock.now();
   const measuring = setInterval(() => {
@@ -36,6 +39,7 @@ export function startSessionLoop(
   const stops = [
     () => clearInterval(measuring),
     () => sessions.stopTimers(),
+    () => joining.end(),
     connection.on("state", (lab) => sessions.takeState(lab)),
     connection.on("events", ({ session, events }) => {
       if (session === sessions.live?.session) {
@@ -47,7 +51,7 @@ export function startSessionLoop(
     }),
     connection.on("notice", (notice) => showToast(notice)),
     connection.onConnected((connected) => {
-      if (connected) return void join(connection, sessions);
+      if (connected) return void joining.join();
       labStore.setState({ connected: "lost" });
       sessions.live?.feed.disconnected();
       sessions.shown?.feed.disconnected();
@@ -66,25 +70,55 @@ export function startSessionLoop(
       return sessions.pager.isPartComing;
     },
   });
-  void join(connection, sessions);
+  void joining.join();
   return { settled: () => sessions.settled(), end: () => stops.forEach((stop) => stop()) };
 }
 
-/** Reads the lab's state and the missing events, at the start and after each lost connection. */
-async function join(connection: LabConnection, sessions: OpenSessions): Promise<void> {
-  if (labStore.getState().isPage) {
-    labStore.setState({ connected: "open" });
-    return sessions.showMode();
+/** Reads the lab's state and the missing events, at the start and after each lost connection, until the lab answers. */
+class Joining {
+  readonly #connection: LabConnection;
+  readonly #sessions: OpenSessions;
+  #retry: ReturnType<typeof setTimeout> | undefined;
+  #hasShownError = false;
+  #hasEnded = false;
+
+  constructor(connection: LabConnection, sessions: OpenSessions) {
+    this.#connection = connection;
+    this.#sessions = sessions;
   }
-  try {
-    const lab = await connection.call("lab.state", {});
-    labStore.setState({ connected: "open" });
-    sessions.takeState(lab);
-    const { live, shown } = sessions;
+
+  async join(): Promise<void> {
+    if (labStore.getState().isPage) {
+      labStore.setState({ connected: "open" });
+      return this.#sessions.showMode();
+    }
+    try {
+      const lab = await this.#connection.call("lab.state", {});
+      labStore.setState({ connected: "open" });
+      this.#sessions.takeState(lab);
+    } catch (error) {
+      return this.#failed(error);
+    }
+    if (this.#hasShownError) closeErrors();
+    this.#hasShownError = false;
+    const { live, shown } = this.#sessions;
     await Promise.all([live?.feed.read(), shown === live ? null : shown?.feed.read()]);
-  } catch (error) {
-    const { connected } = labStore.getState();
-    if (connected === "connecting" || connected === "open")
-      showToast({ level: "error", text: messageOf(error) });
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+    clearTimeout(this.#retry);
+  }
+
+  #failed(error: unknown): void {
+    const code = error instanceof LabError ? error.code : null;
+    // The next connection joins again.
+    if (this.#hasEnded || code === "unreachable") return;
+    clearTimeout(this.#retry);
+    this.#retry = setTimeout(() => void this.join(), joinAgainMs);
+    // A banner says that the lab does not answer.
+    if (code === "timed_out" || this.#hasShownError) return;
+    this.#hasShownError = true;
+    showToast({ level: "error", text: messageOf(error) });
   }
 }

@@ -115,8 +115,6 @@ describe("the feed of the live session", () => {
     void feed.read();
     await answer();
     feed.disconnected();
-    // What was asked before is answered by nobody.
-    feed.stop();
     store(range(1, 7));
     feed.pushed(range(8, 8));
     expect(shown).toEqual([3, 4, 5]);

@@ -8,16 +8,21 @@ const isFrozenAfter = async (ms: number) => {
   return labStore.getState().isLabFrozen;
 };
 
-it("tells a frozen lab from a quiet one, and notices when it goes on", async () => {
+function watch(connected: "connecting" | "open") {
   vi.useFakeTimers();
   const fake = createFakeLab();
-  labStore.setState({ connected: "open" });
+  labStore.setState({ connected });
   const stop = watchLab(fake.connection);
   onTestFinished(() => {
     stop();
     vi.useRealTimers();
     labStore.setState(labStore.getInitialState(), true);
   });
+  return fake;
+}
+
+it("tells a frozen lab from a quiet one, and notices when it goes on", async () => {
+  const fake = watch("open");
   expect(await isFrozenAfter(20_000)).toBe(false);
   const answer = Promise.withResolvers<unknown>();
   fake.answers["lab.state"] = () => answer.promise as never;
@@ -25,4 +30,12 @@ it("tells a frozen lab from a quiet one, and notices when it goes on", async () 
   expect(await isFrozenAfter(1_000)).toBe(true);
   answer.resolve(fake.state);
   expect(await isFrozenAfter(0)).toBe(false);
+});
+
+it("notices a lab that has never answered, and leaves a lost connection to its own message", async () => {
+  const fake = watch("connecting");
+  fake.answers["lab.state"] = () => new Promise(() => undefined);
+  expect(await isFrozenAfter(5_000)).toBe(true);
+  labStore.setState({ connected: "lost" });
+  expect(await isFrozenAfter(1_000)).toBe(false);
 });

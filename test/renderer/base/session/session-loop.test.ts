@@ -36,6 +36,24 @@ async function start(recorded = 3, memory?: PageMemory) {
 
 const nextSecond = () => vi.advanceTimersByTime(1_000);
 
+const failing = (reason: LabError) => () => Promise.reject(reason);
+const timedOut = failing(new LabError("timed_out", "The lab did not answer.", false));
+
+async function startWith(answer: () => Promise<never>) {
+  vi.useRealTimers().useFakeTimers();
+  const fake = createFakeLab();
+  fake.record("live", range(1, 3));
+  fake.answers["lab.state"] = answer;
+  const loop = startSessionLoop(fake.connection, files);
+  loops.push(loop);
+  await vi.advanceTimersByTimeAsync(5_000);
+  return { fake, loop };
+}
+async function recover({ answers }: ReturnType<typeof createFakeLab>): Promise<void> {
+  delete answers["lab.state"];
+  await vi.advanceTimersByTimeAsync(2_000);
+}
+
 describe("the window's tie to the lab", () => {
   beforeEach(() => {
     vi.useFakeTimers({ toFake: ["setInterval"] });
@@ -104,6 +122,65 @@ describe("the window's tie to the lab", () => {
     await loop.settled();
     expect(idsShown()).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
     expect(useToasts.getState().toasts).toHaveLength(1);
+  });
+
+  describe("when the lab does not tell its state", () => {
+    it("asks again, at the start and after a lost connection", async () => {
+      const { fake } = await startWith(timedOut);
+      expect(labStore.getState().connected).toBe("connecting");
+      await recover(fake);
+      expect([labStore.getState().connected, idsShown()]).toEqual(["open", [1, 2, 3]]);
+      fake.setConnected(false);
+      fake.record("live", range(4, 5));
+      fake.answers["lab.state"] = timedOut;
+      fake.setConnected(true);
+      await vi.advanceTimersByTimeAsync(5_000);
+      expect(labStore.getState().connected).toBe("lost");
+      await recover(fake);
+      expect([labStore.getState().connected, idsShown()]).toEqual(["open", [1, 2, 3, 4, 5]]);
+      expect(useToasts.getState().toasts).toEqual([]);
+    });
+
+    it("shows the lab's own error once, and takes it away when the lab answers", async () => {
+      const { fake } = await startWith(failing(new LabError("internal", "The lab failed.")));
+      const { toasts } = useToasts.getState();
+      expect(toasts).toMatchObject([{ text: "The lab failed." }]);
+      await vi.advanceTimersByTimeAsync(5_000);
+      expect(useToasts.getState().toasts).toBe(toasts);
+      await recover(fake);
+      expect([labStore.getState().connected, useToasts.getState().toasts]).toEqual(["open", []]);
+    });
+
+    it.each(["the connection is lost", "the loop has ended"])("stops asking when %s", async (what) => {
+      const { fake, loop } = await startWith(timedOut);
+      if (what === "the loop has ended") loop.end();
+      else fake.setConnected(false);
+      await vi.advanceTimersByTimeAsync(2_000);
+      const { length } = fake.calls;
+      await vi.advanceTimersByTimeAsync(5_000);
+      expect(fake.calls).toHaveLength(length);
+    });
+  });
+
+  it("goes on with new events when the connection came back while the past was being read", async () => {
+    const fake = createFakeLab();
+    fake.record("live", range(1, 3));
+    const asked = Promise.withResolvers<void>();
+    const past = Promise.withResolvers<void>();
+    fake.answers["events.piece"] = async ({ before }: { before?: number }) => {
+      if (before === undefined) return { events: range(3, 3), last: 3, start: null };
+      asked.resolve();
+      await past.promise;
+      return { events: range(1, 2), last: 3, start: null };
+    };
+    loops.push(startSessionLoop(fake.connection, files));
+    await asked.promise;
+    fake.setConnected(false);
+    fake.setConnected(true);
+    await expect.poll(() => labStore.getState().connected).toBe("open");
+    past.resolve();
+    fake.push("live", range(4, 4));
+    await expect.poll(idsShown).toEqual([1, 2, 3, 4]);
   });
 
   it("begins anew with a new cluster's session", async () => {
