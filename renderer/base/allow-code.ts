@@ -5,7 +5,7 @@ import { isSystemFile } from "../../shared/text/code-file.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { confirm } from "./ask.ts";
 import { labStore } from "./store.ts";
-import { showToast } from "./toasts.ts";
+import { closeErrors, showToast } from "./toasts.ts";
 
 type ScenarioCommand = Extract<CommandName, "scenario.start" | "scenario.record" | "hunt.start">;
 
@@ -64,6 +64,7 @@ export async function startAgreed<Name extends "cluster.new" | "cluster.resume">
   system: CommandParams<"system.describe"> | undefined,
 ): Promise<boolean> {
   const lab = labStore.getState().connection!;
+  closeErrors();
   try {
     await lab.call(command, params);
   } catch (error) {

@@ -4,6 +4,7 @@ import type { KindInfo } from "../../shared/contract/state.ts";
 import { defaultCluster } from "../../shared/trace/cluster.ts";
 import { type Chosen, kinds as declared, kindWith, liveKind } from "../base/kind-views.ts";
 import { closeOverlay, labStore, lacksCluster, useLab } from "../base/store.ts";
+import { closeErrors } from "../base/toasts.ts";
 import { InputField, SelectField } from "../base/ui/field.tsx";
 import { storageDefaults } from "../../shared/contract/storage.ts";
 import { FormDialog } from "../base/ui/form.tsx";
@@ -142,6 +143,7 @@ export function NewCluster() {
   };
   const submit = async () => {
     setBusy(true);
+    closeErrors();
     if (!(await (form.start ?? start)(params))) return setBusy(false);
     closeOverlay();
     if (isFirst) labStore.getState().backToLive();

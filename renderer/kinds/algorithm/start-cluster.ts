@@ -2,7 +2,7 @@
 import type { CommandParams } from "../../../shared/contract/contract.ts";
 import { confirm } from "../../base/ask.ts";
 import { labStore, lacksCluster } from "../../base/store.ts";
-import { showToast } from "../../base/toasts.ts";
+import { closeErrors, showToast } from "../../base/toasts.ts";
 
 /** It asks first if a cluster of something else would end. */
 export async function startAlgorithm(params: CommandParams<"cluster.new">): Promise<void> {
@@ -15,6 +15,7 @@ export async function startAlgorithm(params: CommandParams<"cluster.new">): Prom
     isHarmless: true,
   };
   if (isOther && !(await confirm(question))) return;
+  closeErrors();
   showToast({ level: "info", text: "The processes are starting." });
   if ((await run("cluster.new", params)) === undefined) return;
   openPlace("lab");

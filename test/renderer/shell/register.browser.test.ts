@@ -33,6 +33,9 @@ describe("the register in the window", () => {
 
   it("starts one from the dialog, writes and reads in a partition, and offers nothing of the store", async () => {
     const { page, running } = real;
+    await page.evaluate('location.hash = "session=missing"');
+    const oldError = page.getByText(/There is no session/);
+    await oldError.waitFor();
     await real.command("New cluster");
     const dialog = page.getByRole("dialog", { name: "New cluster" });
     await dialog.getByLabel("Kind of node").selectOption("register");
@@ -40,6 +43,7 @@ describe("the register in the window", () => {
     expect(await dialog.getByLabel("N, copies").count()).toBe(0);
     await button("Start the cluster").click();
     await dialog.waitFor({ state: "detached" });
+    expect(await oldError.count(), "an error from before the new cluster").toBe(0);
     expect((await running.call("lab.state", {})).cluster).toMatchObject({
       kind: "register",
       settings: { requestTimeout: 4_000 },
