@@ -35,6 +35,7 @@ import { log, logAndTell } from "./log.ts";
 import { OpenedFiles, reportUnopened } from "./opened-files.ts";
 import { showPage } from "./page.ts";
 import { Preferences } from "./preferences.ts";
+import { Reloading } from "./reloading.ts";
 import { scheme, serveFolder } from "./scheme.ts";
 import { confinePages, limitPermissions } from "./security.ts";
 import { createWindow, type WindowFiles } from "./window.ts";
@@ -171,9 +172,10 @@ async function showLab(
     withManual(serveFolder(desktop.rendererDir, reportingLoss(desktop.rendererDir, window))),
   );
   const preferences = new Preferences();
-  serveWindow(window, equipWindow(window, { lab, opened, preferences, version: desktop.version }));
+  const reloading = new Reloading(window);
+  serveWindow(window, equipWindow(window, { lab, opened, preferences, reloading, version: desktop.version }));
   opened.eachInto(window, lab, ending);
-  showPage(window, { ending, address, isFromTerminal: flags.isFromTerminal });
+  showPage(window, { ending, reloading, address, isFromTerminal: flags.isFromTerminal });
   if (!hasFiles && !flags.hasOwnDataDir) void offerMove(window, preferences);
   try {
     if (!hasFiles || flags.namesCluster) await lab.begin();

@@ -19,6 +19,7 @@ import type { OpenedFiles } from "./opened-files.ts";
 import { OpenWork } from "./open-work.ts";
 import type { Preferences } from "./preferences.ts";
 import { RecentFiles } from "./recent-files.ts";
+import type { Reloading } from "./reloading.ts";
 import { Saving } from "./saving.ts";
 import { SecondDisplay } from "./second-display.ts";
 import { Zoom } from "./zoom.ts";
@@ -27,12 +28,13 @@ interface Equipment {
   readonly lab: LabService;
   readonly opened: OpenedFiles;
   readonly preferences: Preferences;
+  readonly reloading: Reloading;
   readonly version: string;
 }
 
 /** Returns the lab that the page must be given, so that its transfers and saved sessions are noticed. */
 export function equipWindow(window: BrowserWindow, equipment: Equipment): LabService {
-  const { lab, opened, preferences, version } = equipment;
+  const { lab, opened, preferences, reloading, version } = equipment;
   const update = () => menu.update();
   const dialogs = new FileDialogs(window, preferences);
   const saving = new Saving(window, dialogs);
@@ -55,6 +57,7 @@ export function equipWindow(window: BrowserWindow, equipment: Equipment): LabSer
     ...help,
     open: [open, recent.item((path) => opened.open(path))],
     zoom: zoom.items(),
+    reload: reloading.item(),
     closing: closing(),
     displays: (start, canStart) => displays.items(start, canStart),
   }));

@@ -11,6 +11,7 @@ type Items = MenuItemConstructorOptions[];
 export interface OwnItems {
   readonly open: Items;
   readonly zoom: Items;
+  readonly reload: MenuItemConstructorOptions;
   readonly manual: MenuItemConstructorOptions;
   readonly help: Items;
   readonly about: MenuItemConstructorOptions;
@@ -42,7 +43,9 @@ function menuTemplate(bar: MenuBar | null, own: OwnItems, run: (id: string) => v
       ...own.zoom,
       // F11 is used by the window itself, to fill it with one view.
       { role: "togglefullscreen", accelerator: isMac ? "Control+Command+F" : "Shift+F11" },
-      ...(app.isPackaged ? [] : [separator, ...roles("reload", "toggleDevTools")]),
+      separator,
+      own.reload,
+      ...(app.isPackaged ? [] : roles("toggleDevTools")),
     ],
     Present: of("Present").toSpliced(1, 0, ...displays),
   };

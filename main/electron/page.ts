@@ -7,6 +7,7 @@ import type { Ending } from "./ending.ts";
 import { reportFailure } from "./failure.ts";
 import { drawnMessage } from "./flag-names.ts";
 import { log, logAndTell } from "./log.ts";
+import type { Reloading } from "./reloading.ts";
 import { startPage } from "./scheme.ts";
 import { isTrustedSender } from "./security.ts";
 
@@ -22,12 +23,14 @@ const lasting: Readonly<Record<string, string>> = {
 
 export interface PageWays {
   readonly ending: Ending;
+  readonly reloading: Reloading;
   /** Resolves to the address at which a browser shows the same lab, or to null. */
   readonly address: () => Promise<string | null>;
   readonly isFromTerminal: boolean;
 }
 
-export function showPage(window: BrowserWindow, { ending, address, isFromTerminal }: PageWays): void {
+export function showPage(window: BrowserWindow, ways: PageWays): void {
+  const { ending, reloading, address, isFromTerminal } = ways;
   const contents = window.webContents;
   let crashes: number[] = [];
   let isAsking = false;
@@ -78,6 +81,7 @@ export function showPage(window: BrowserWindow, { ending, address, isFromTermina
     process.send?.(drawnMessage, () => undefined);
   });
   contents.on("render-process-gone", (_event, { reason, exitCode }) => {
+    if (reloading.takeWantedEnd()) return contents.reload();
     if (reason === "clean-exit") return;
     log(`The page has ended: ${reason}, exit code ${exitCode}.`);
     const now = performance.now();

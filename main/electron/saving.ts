@@ -54,6 +54,7 @@ export class Saving {
     });
     const endAll = () => [...this.#chosen.keys()].forEach((path) => this.#end(path));
     window.webContents.on("render-process-gone", endAll);
+    window.webContents.on("did-navigate", endAll);
     window.once("closed", endAll);
   }
 

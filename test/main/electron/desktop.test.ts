@@ -1,5 +1,5 @@
 /** The desktop host from start to end on the double, and everything a hostile page might try from inside. */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Frame } from "playwright-core";
@@ -8,6 +8,7 @@ import { presenterWindowName } from "../../../shared/contract/bridge.ts";
 import { eventually } from "../../eventually.ts";
 import { launchBrowser } from "../../browser.ts";
 import { type TestLab, testLab } from "../../shared/contract/test-lab.ts";
+import { temporaryDir } from "../lab/temporary.ts";
 import * as electron from "./double/electron.ts";
 import type { PageBindings } from "./double/page-script.ts";
 import { openDesktop, type OpenDesktop, type OpenOptions } from "./open-desktop.ts";
@@ -116,6 +117,19 @@ describe("the desktop host", () => {
     Object.assign(electron.dialogs, { savePath: "/chosen" });
     expect(await askForPaths()).toEqual(["/chosen.lightcone"]);
     expect(electron.dialogs.asked[0]).toMatchObject({ defaultPath: join("/documents", "Run 1.lightcone") });
+  });
+
+  it("deletes a file that a reload has left unfinished", async () => {
+    const folder = temporaryDir();
+    electron.dialogs.savePath = join(folder, "Run.lightcone");
+    const [path] = await askForPaths();
+    await desktop.page.evaluate(
+      (chosen) => window.lightcone!.writeFile({ path: chosen, bytes: new Uint8Array(1), isLast: false }),
+      path!,
+    );
+    expect(readdirSync(folder)).toHaveLength(1);
+    await electron.currentWindow().webContents.reloaded();
+    expect(readdirSync(folder)).toEqual([]);
   });
 
   it("closes the lab before it ends, once, however often it is asked to", async () => {

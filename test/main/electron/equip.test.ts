@@ -77,6 +77,7 @@ describe("the application around its page", () => {
       items().map(({ role }) => role),
       "a package has no developer tools",
     ).not.toContain("toggleDevTools");
+    expect((await offered("page.reload")).options.accelerator).toBe("CmdOrCtrl+R");
   });
 
   it("does not keep the full screen of a lecture, and closes without a question while nothing runs", async () => {

@@ -72,6 +72,10 @@ function shown(id: string) {
 const expectItem = (id: string, item: object) =>
   expect.poll(() => shown(id), { message: id }).toMatchObject(item);
 const isPresenting = () => page.evaluate(() => document.fullscreenElement !== null);
+const clusterNow = async () => {
+  const { session, nodes } = await lab.state();
+  return [session.id, ...nodes.map(({ pid, status }) => [pid, status])];
+};
 
 describe("the menu bar", () => {
   it("shows keys, and greys out and ticks items as the commands are", async () => {
@@ -135,6 +139,21 @@ describe("the menu bar", () => {
     expect(roles).toEqual(["cut", "copy", "paste", "selectAll"]);
     await page.locator("input:focus").fill("");
     await page.keyboard.press("Escape");
+  });
+
+  it("reloads the page by its key, while the cluster goes on", async () => {
+    const before = await clusterNow();
+    const { webContents } = electron.currentWindow();
+    // A busy machine may take so long that the page seems to hang.
+    const crash = vi.spyOn(webContents, "forcefullyCrashRenderer").mockReturnValue();
+    // R alone restarts the selected node.
+    await choose("select.node-2");
+    await offered("node.kill");
+    await Promise.all([once(webContents, "did-navigate"), page.keyboard.press("ControlOrMeta+R")]);
+    crash.mockRestore();
+    await page.evaluate("window.__lightcone.idle()");
+    await offered("node.add");
+    expect([await clusterNow(), desktop.closings()]).toEqual([before, 0]);
   });
 
   it("is greyed out behind a dialog", async () => {

@@ -7,6 +7,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTes
 import { connect } from "../../../main/client/main.ts";
 import { log, logBytesMax, logPath } from "../../../main/electron/log.ts";
 import { filesIn } from "../../../main/electron/opened-files.ts";
+import { leaveMsMax } from "../../../main/electron/reloading.ts";
 import { startAfterwards } from "../../../main/electron/start-afterwards.ts";
 import { serveLab } from "../../../main/web/serve.ts";
 import type { OpenedNews } from "../../../shared/contract/bridge.ts";
@@ -17,6 +18,7 @@ import { type TestLab, testLab } from "../../shared/contract/test-lab.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 import { makeRendererDir } from "../web/renderer-dir.ts";
 import * as electron from "./double/electron.ts";
+import { offered } from "./double/menu.ts";
 import { openDesktop, type OpenOptions, startDesktop, type StartedDesktop } from "./open-desktop.ts";
 
 vi.mock("electron", () => import("./double/electron.ts"));
@@ -308,6 +310,56 @@ describe("a failure while it runs", () => {
     await eventually(() => expect(electron.openedOutside).toEqual([expect.stringContaining("#token=")]));
     expect(messages()).toEqual([expect.stringMatching(/crashed 3 times in a row \(out of memory\)/)]);
     expect(reload).toHaveBeenCalledTimes(2);
+  });
+
+  it("a page that hangs is reloaded only on request, after its process has ended, and that is not a crash", async () => {
+    const { closings } = await open();
+    const { webContents } = electron.currentWindow();
+    const steps: string[] = [];
+    vi.spyOn(webContents, "reload").mockImplementation(() => void steps.push("reload"));
+    webContents.prependListener("render-process-gone", () => steps.push("gone"));
+    const crash = vi.spyOn(webContents, "forcefullyCrashRenderer");
+    const hang = async (answer: string) => {
+      answering(answer)();
+      webContents.emit("unresponsive");
+      await new Promise(setImmediate);
+    };
+    await hang("Wait");
+    expect(messages()).toEqual([expect.stringMatching(/^The window does not respond.*cluster .* go on/)]);
+    await hang("(away)");
+    webContents.emit("unresponsive");
+    expect(messages(), "one question at a time").toHaveLength(2);
+    webContents.emit("responsive");
+    await new Promise(setImmediate);
+    expect(crash).not.toHaveBeenCalled();
+
+    for (let count = 1; count <= 3; count++) {
+      await hang("Reload");
+      await eventually(() => expect(steps).toHaveLength(2 * count));
+    }
+    expect(steps).toEqual(["gone", "reload", "gone", "reload", "gone", "reload"]);
+    expect([messages().length, closings(), app.exitCode]).toEqual([5, 0, null]);
+  });
+
+  it("Reload ends the page's process only if the page does not leave by itself", async () => {
+    await open();
+    const { webContents } = electron.currentWindow();
+    const reload = vi.spyOn(webContents, "reload").mockReturnValue();
+    const crash = vi.spyOn(webContents, "forcefullyCrashRenderer");
+    const item = await offered("page.reload");
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+    try {
+      item.click();
+      webContents.emit("did-navigate");
+      vi.advanceTimersByTime(leaveMsMax);
+      expect(crash).not.toHaveBeenCalled();
+      item.click();
+      vi.advanceTimersByTime(leaveMsMax);
+    } finally {
+      vi.useRealTimers();
+    }
+    await eventually(() => expect(reload).toHaveBeenCalledTimes(3));
+    expect([crash.mock.calls.length, messages()]).toEqual([1, []]);
   });
 
   it("a page that cannot be started says why, and ends the lab if the person says so", async () => {

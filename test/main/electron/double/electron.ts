@@ -261,6 +261,8 @@ type ContentsNames =
   | "setWindowOpenHandler"
   | "getURL"
   | "reload"
+  | "isCrashed"
+  | "forcefullyCrashRenderer"
   | "send"
   | "executeJavaScript"
   | "setZoomFactor";

@@ -21,7 +21,6 @@ const acceleratorPattern =
 const ofRole: Readonly<Record<string, MenuItemConstructorOptions>> = {
   close: { accelerator: "CmdOrCtrl+W" },
   minimize: { accelerator: "CmdOrCtrl+M" },
-  reload: { accelerator: "CmdOrCtrl+R" },
   selectAll: { accelerator: "CmdOrCtrl+A" },
   undo: { accelerator: "CmdOrCtrl+Z" },
   windowMenu: { submenu: [{ role: "minimize" }, { role: "zoom" }, { role: "close" }] },

@@ -144,6 +144,11 @@ export class WebContentsDouble extends EventEmitter {
     return false;
   }
 
+  /** As in Electron, the end is reported in a later task. The page itself stays until the next reload. */
+  forcefullyCrashRenderer(): void {
+    setImmediate(() => this.emit("render-process-gone", {}, { reason: "killed", exitCode: 9 }));
+  }
+
   getURL(): string {
     return this.#url;
   }
