@@ -3,7 +3,6 @@
  * cancel takes effect at once, and a file that fills the memory ends only that process.
  */
 import { type ChildProcess, fork } from "node:child_process";
-import { mkdtempSync } from "node:fs";
 import { appendFile, mkdir, mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
@@ -24,6 +23,7 @@ import {
 import { fileNameOf } from "../../shared/text/escape.ts";
 import { assertInstalled, nodeProgram } from "../files/installation.ts";
 import { scratchDir } from "../files/scratch.ts";
+import { TemporaryFolder } from "../files/temporary-folder.ts";
 import type { CheckedSession } from "../sessions/check.ts";
 
 export interface HistoryJob extends HistoryWish {
@@ -87,7 +87,8 @@ class Crash extends LabError {}
 const endingSignals: readonly (string | null)[] = ["SIGINT", "SIGTERM", "SIGHUP"];
 
 export class Transfer {
-  readonly folder = mkdtempSync(join(scratchDir(), "lightcone-transfer-"));
+  readonly #temporary = new TemporaryFolder(scratchDir(), "lightcone-transfer-");
+  readonly folder = this.#temporary.path;
   readonly output = join(this.folder, "output");
   /** The names of the uploaded files, by their paths. */
   readonly uploads = new Map<string, string>();
@@ -184,6 +185,6 @@ export class Transfer {
     this.#hasEnded = true;
     this.#child?.kill("SIGKILL");
     await Promise.allSettled([this.#work]);
-    await rm(this.folder, { recursive: true, force: true, maxRetries: 5 });
+    await this.#temporary.removeAsync();
   }
 }

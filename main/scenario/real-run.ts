@@ -5,9 +5,7 @@
  * The cluster's data is in a temporary folder. However the run ends, its processes and the folder are removed; if this
  * process is killed, the lab's guard does it.
  */
-import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir, totalmem } from "node:os";
-import { join } from "node:path";
 import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { KindSettings } from "../../shared/kinds/labs.ts";
 import { checkScenario } from "../../shared/lab/needs.ts";
@@ -30,6 +28,7 @@ import { messageOf } from "../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import { warningsIn } from "../../shared/trace/misbehaviour.ts";
 import { standstillsIn } from "../../shared/trace/standstills.ts";
+import { TemporaryFolder } from "../files/temporary-folder.ts";
 import type { NodeBackend } from "../lab/backend.ts";
 import { backendFor, kindSettingsOf } from "../kinds/hosts.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
@@ -135,13 +134,19 @@ async function play(options: RealRunOptions): Promise<RealRunResult> {
   const { real } = dialectOf(scenario.cluster);
   const kindRun = await kindRunOf(scenario, options.source, options.info);
   const logDir = logDirFor(scenario);
-  const scratch = mkdtempSync(join(tmpdir(), "lightcone-run-"));
+  const scratch = new TemporaryFolder(tmpdir(), "lightcone-run-");
   try {
-    const settings = kindRun?.settingsIn(scratch) ?? kindSettingsOf(scenario.cluster);
+    const settings = kindRun?.settingsIn(scratch.path) ?? kindSettingsOf(scenario.cluster);
     const backend = options.backendFor?.(settings) ?? backendFor(settings, options.workerEntry);
     checkScenario(backend, scenario, seed);
     const startedAt = performance.now();
-    const world = new RealWorld({ ...options, backend, scratch, logDir, kindRun });
+    const world = new RealWorld({
+      ...options,
+      backend,
+      scratch: scratch.path,
+      logDir: logDir?.path,
+      kindRun,
+    });
     const run = new ScenarioRun(scenario, seed, world.watch, options.stepSource !== undefined);
     const slowdown = kindRun?.slowdown ?? 1;
     let broken: string | null;
@@ -179,8 +184,8 @@ async function play(options: RealRunOptions): Promise<RealRunResult> {
       }),
     };
   } finally {
-    for (const folder of [scratch, logDir ?? []].flat())
-      rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    scratch.remove();
+    logDir?.remove();
   }
 }
 
@@ -214,12 +219,12 @@ function fatalOf({ cluster }: Scenario, { events }: RunRecord): string | null {
 }
 
 /** Makes a folder for this run in the scenario's `logDir`, so that runs do not share their logs. */
-function logDirFor({ cluster }: Scenario): string | undefined {
+function logDirFor({ cluster }: Scenario): TemporaryFolder | undefined {
   const parent = cluster.storage?.logDir;
   if (parent === undefined) return undefined;
   try {
     makeDirectory(parent);
-    return mkdtempSync(join(parent, "lightcone-run-"));
+    return new TemporaryFolder(parent, "lightcone-run-");
   } catch (error) {
     throw badInput(`The logs cannot be kept in ${parent} (${messageOf(error)}): change "logDir".`);
   }

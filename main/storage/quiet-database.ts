@@ -6,21 +6,12 @@
  * would fail. So while the node runs, its shared memory is there already and one more reader changes nothing. Otherwise
  * a copy of the file and of its write-ahead log is read: after a kill, the last commits are only in that log.
  */
-import {
-  closeSync,
-  constants,
-  copyFileSync,
-  existsSync,
-  mkdtempSync,
-  openSync,
-  readSync,
-  rmSync,
-  statSync,
-} from "node:fs";
+import { closeSync, constants, copyFileSync, existsSync, openSync, readSync, statSync } from "node:fs";
 import { copyFile, open } from "node:fs/promises";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { scratchDir } from "../files/scratch.ts";
+import { TemporaryFolder } from "../files/temporary-folder.ts";
 import { closing } from "../files/with-file.ts";
 import { CopyError, isShortage } from "./copy-error.ts";
 
@@ -76,15 +67,15 @@ type FileCopy = [from: string, to: string];
 /** The caller copies each file that is yielded. */
 function* openCopy(path: string): Generator<FileCopy, QuietDatabase> {
   const folder = scratchDir();
-  let dir: string | undefined;
+  let dir: TemporaryFolder | undefined;
   let database: Database.Database | undefined;
   const close = () => {
     database?.close();
-    if (dir !== undefined) rmSync(dir, { recursive: true, force: true });
+    dir?.remove();
   };
   try {
-    dir = mkdtempSync(join(folder, "lightcone-read-"));
-    const copy = join(dir, "node.db");
+    dir = new TemporaryFolder(folder, "lightcone-read-");
+    const copy = join(dir.path, "node.db");
     yield* copyWhole(path, copy);
     database = openToRead(copy);
     makeSharedMemory(database);

@@ -2,7 +2,6 @@
  * The window's scenario run: one at a time, simulated in a separate thread, or on real processes beside the running
  * cluster. When it is over, its recording is added to the others, and the window opens it like any of them.
  */
-import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setImmediate as breathe } from "node:timers/promises";
@@ -11,6 +10,7 @@ import { type LoadedScenario, runBegun, stepsIn } from "../../shared/contract/ru
 import type { ScenarioRunState, World } from "../../shared/contract/studio.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
+import { TemporaryFolder } from "../files/temporary-folder.ts";
 import type { StudioTools } from "../lab/studio.ts";
 import type { Audience } from "../scenario/real-world.ts";
 
@@ -80,14 +80,14 @@ export class Runs {
   }
 
   async #play(loaded: LoadedScenario, world: World, seed: number, signal: AbortSignal): Promise<void> {
-    const folder = mkdtempSync(join(tmpdir(), "lightcone-run-"));
+    const folder = new TemporaryFolder(tmpdir(), "lightcone-run-");
     const { sessions } = this.#tools;
     const admissions: (() => void)[] = [];
     try {
       const options: PlayOptions = {
         loaded,
         seed,
-        folder,
+        folder: folder.path,
         signal,
         audience: {
           admitTo(recording) {
@@ -104,7 +104,7 @@ export class Runs {
       if (signal.aborted) return this.#end({ status: "cancelled" });
       const name = `${loaded.id} ${seed} ${recording}`;
       const session =
-        this.#sameAs(name, loaded.text) ?? sessions.import(join(folder, "session.lightcone")).id;
+        this.#sameAs(name, loaded.text) ?? sessions.import(join(folder.path, "session.lightcone")).id;
       if (recording !== null) this.#recorded.set(name, { session, text: loaded.text });
       const steps = await this.#stepsOf(session);
       this.#end({ status: "over", verdict, traceSha256, session, steps });
@@ -114,7 +114,7 @@ export class Runs {
     } finally {
       for (const end of admissions) end();
       this.#running = null;
-      rmSync(folder, { recursive: true, force: true });
+      folder.remove();
     }
   }
 

@@ -6,7 +6,7 @@
  * copy made by the lab, because the file of a running recording alone lacks the events in its write-ahead log.
  */
 import { createReadStream, createWriteStream } from "node:fs";
-import { mkdtemp, rm, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
@@ -15,6 +15,7 @@ import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { LabService } from "../../shared/contract/server.ts";
 import { sessionFileName } from "../../shared/text/session-file-name.ts";
 import { scratchDir } from "../files/scratch.ts";
+import { TemporaryFolder } from "../files/temporary-folder.ts";
 
 const sessionFileBytesMax = 4 * 1024 ** 3;
 
@@ -25,19 +26,19 @@ export async function serveSessionFile(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  let folder: string | null = null;
+  let folder: TemporaryFolder | null = null;
   try {
-    folder = await mkdtemp(join(scratchDir(), "lightcone-session-"));
+    folder = new TemporaryFolder(scratchDir(), "lightcone-session-");
     const name = nameIn(path);
-    if (request.method === "POST") await upload(lab, name, request, folder, response);
-    else await download(lab, name, folder, response, request.method === "HEAD");
+    if (request.method === "POST") await upload(lab, name, request, folder.path, response);
+    else await download(lab, name, folder.path, response, request.method === "HEAD");
   } catch (error) {
     if (response.headersSent) response.destroy();
     else if (error instanceof LabError)
       sendError(response, error.code === "unknown_session" ? 404 : 400, error);
     else sendError(response, 500, new LabError("internal", `The file could not be moved: ${String(error)}`));
   } finally {
-    if (folder !== null) await rm(folder, { recursive: true, force: true });
+    await folder?.removeAsync();
   }
 }
 

@@ -1,11 +1,11 @@
 /** `lightcone check-store`: runs the contract of vector-clock stores on a user's file, in the way a node uses it. */
 import { randomBytes } from "node:crypto";
-import { mkdtempSync, rmSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { Command, Option } from "commander";
 import { asNodeId } from "../../../shared/ids.ts";
 import { messageOf, plural } from "../../../shared/text/phrases.ts";
 import { scratchDir } from "../../files/scratch.ts";
+import { TemporaryFolder } from "../../files/temporary-folder.ts";
 import { BrokenRule, clockStoreRules, type Trial } from "../../storage/clocks/contract.ts";
 import { callMsMaxDefault, PlugInClockStore } from "../../storage/clocks/plug-in/plug-in-clock-store.ts";
 import { print, printJson, tell } from "../../terminal/print.ts";
@@ -81,7 +81,7 @@ class StoreTrial {
   readonly #callMsMax: number;
   readonly #name = `check-${randomBytes(4).toString("hex")}`;
   readonly #nodes = { node: asNodeId(`${this.#name}-a`), other: asNodeId(`${this.#name}-b`) };
-  readonly #folder = mkdtempSync(join(scratchDir(), "lightcone-check-"));
+  readonly #folder = new TemporaryFolder(scratchDir(), "lightcone-check-");
   #store: PlugInClockStore | undefined;
 
   constructor(file: string, callMsMax: number) {
@@ -110,7 +110,7 @@ class StoreTrial {
 
   async #open(): Promise<PlugInClockStore> {
     this.#store = await PlugInClockStore.import(this.#file, tell, this.#callMsMax);
-    await this.#store.open({ folder: this.#folder, node: this.#nodes.node, cluster: this.#name });
+    await this.#store.open({ folder: this.#folder.path, node: this.#nodes.node, cluster: this.#name });
     return this.#store;
   }
 
@@ -127,6 +127,6 @@ class StoreTrial {
         ...Object.values(this.#nodes).map((node) => store.delete(node)),
         store.close(),
       ]);
-    rmSync(this.#folder, { recursive: true, force: true, maxRetries: 3 });
+    this.#folder.remove();
   }
 }

@@ -1,19 +1,12 @@
 /** Progress and output files of `export` and `import`. A file appears completely or not at all, also after Ctrl+C. */
-import {
-  createReadStream,
-  createWriteStream,
-  existsSync,
-  mkdtempSync,
-  realpathSync,
-  rmSync,
-  statSync,
-} from "node:fs";
+import { createReadStream, createWriteStream, existsSync, realpathSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { setImmediate } from "node:timers/promises";
 import { badInput } from "../../../shared/contract/errors.ts";
 import { rename } from "../../files/rename.ts";
 import { scratchDir } from "../../files/scratch.ts";
+import { TemporaryFolder } from "../../files/temporary-folder.ts";
 import { StatusLine } from "../../terminal/print.ts";
 import type { Report } from "../../transfer/recording.ts";
 import { refuse } from "../refuse.ts";
@@ -56,11 +49,12 @@ export class Work {
   async inFolder<Result>(parent: string, use: (folder: string) => Promise<Result>): Promise<Result> {
     const cancel = () => void (this.#isCancelled = true);
     for (const signal of signals) process.once(signal, cancel);
-    let folder: string | undefined;
+    let folder: TemporaryFolder | undefined;
     try {
-      return await use((folder = mkdtempSync(join(parent, ".lightcone-"))));
+      folder = new TemporaryFolder(parent, ".lightcone-");
+      return await use(folder.path);
     } finally {
-      if (folder !== undefined) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+      folder?.remove();
       for (const signal of signals) process.off(signal, cancel);
     }
   }

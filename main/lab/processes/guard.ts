@@ -13,6 +13,7 @@
  * Without the guard, `kill -9` of a lab with a paused node leaves that node behind for ever.
  */
 import { spawn, type ChildProcess } from "node:child_process";
+import { FolderGuard } from "../../files/folder-guard.ts";
 
 /** A process is stopped before its children are listed, so that it starts no more, and they keep it as their parent. */
 const script = `words=
@@ -33,38 +34,31 @@ fi
 for word in $words; do case $word in /*) rm -f "$word" ;; shm:*) ipcrm -m "\${word#shm:}" ;; esac; done
 if [ -n "$1" ]; then rm -rf -- "$1" || { sleep 1; chmod -R u+rwx "$1"; rm -rf -- "$1"; }; fi`;
 
-/** Deletes the folder, for systems without a shell. Processes that are still ending may use its files for a moment. */
-const removal = `let said = "";
-process.stdin.setEncoding("utf8").on("data", (text) => (said = (said + text).slice(-5)));
-process.stdin.on("error", () => undefined).on("close", () => {
-  if (said === "done\\n") return;
-  require("fs").rmSync(process.argv[1], { recursive: true, force: true, maxRetries: 20, retryDelay: 200 });
-});`;
-
 export class Guard {
-  readonly #process: ChildProcess | null;
+  readonly #process: ChildProcess | null = null;
+  /** Takes the place of the process on Windows. */
+  readonly #folderGuard: FolderGuard | null = null;
+  readonly #scratch: string | null;
 
   /**
    * `scratch` is a folder to delete when the lab is killed. `platform` is this machine's; a test may pass another. On
    * Linux, every process that has `mark` in its environment, or in the name of its file descriptor 3, is ended too.
    */
   constructor(scratch: string | null, platform: string = process.platform, mark = "") {
-    const surroundings = {
-      detached: true,
-      windowsHide: true,
-      stdio: ["pipe", "ignore", "ignore"] as ["pipe", "ignore", "ignore"],
-      env: { ...process.env, ELECTRON_RUN_AS_NODE: "1" },
-    };
-    if (platform !== "win32") {
-      this.#process = spawn("/bin/sh", ["-c", script, "guard", scratch ?? "", mark], surroundings);
-    } else {
-      this.#process =
-        scratch === null ? null : spawn(process.execPath, ["-e", removal, scratch], surroundings);
+    this.#scratch = scratch;
+    if (platform === "win32") {
+      this.#folderGuard = new FolderGuard(platform);
+      if (scratch !== null) this.#folderGuard.add(scratch);
+      return;
     }
-    this.#process?.unref();
+    this.#process = spawn("/bin/sh", ["-c", script, "guard", scratch ?? "", mark], {
+      detached: true,
+      stdio: ["pipe", "ignore", "ignore"],
+    });
+    this.#process.unref();
     // A guard that could not start, or was killed, must not end the lab: running nodes still end by themselves.
-    this.#process?.on("error", () => undefined);
-    this.#process?.stdin?.on("error", () => undefined);
+    this.#process.on("error", () => undefined);
+    this.#process.stdin?.on("error", () => undefined);
   }
 
   /**
@@ -78,9 +72,12 @@ export class Guard {
   /** Lets the guard do now what it would do when the lab dies. */
   cleanUp(): void {
     this.#process?.stdin?.end();
+    this.#folderGuard?.end();
   }
 
   close(): void {
     this.#process?.stdin?.end("done\n");
+    if (this.#scratch !== null) this.#folderGuard?.forget(this.#scratch);
+    this.#folderGuard?.end();
   }
 }

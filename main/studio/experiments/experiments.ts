@@ -1,8 +1,8 @@
 /** The experiments of an installed lab. They run in threads, and leave one core to the lab and its cluster. */
-import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { Experiments } from "../../../shared/kinds/experiments.ts";
 import { scratchDir } from "../../files/scratch.ts";
+import { TemporaryFolder } from "../../files/temporary-folder.ts";
 import { usableCores } from "../../hunt/cores.ts";
 import type { StudioTools } from "../../lab/studio.ts";
 import type { Library } from "../library.ts";
@@ -21,14 +21,14 @@ export function labExperiments(
     work: (thread: ExperimentThread, folder: string) => Promise<Result>,
   ): Promise<Result> {
     const thread = new ExperimentThread(programsDir);
-    const folder = mkdtempSync(join(scratchDir(), "lightcone-experiment-"));
+    const folder = new TemporaryFolder(scratchDir(), "lightcone-experiment-");
     const workAndClose = async (): Promise<Result> => {
       try {
-        return await work(thread, folder);
+        return await work(thread, folder.path);
       } finally {
         await thread.close();
         busy.delete(thread);
-        rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+        folder.remove();
       }
     };
     const done = workAndClose();

@@ -18,13 +18,15 @@ const deaths = {
 };
 
 it.skipIf(skipped(process.platform === "win32", "Windows has no such signals")).each(Object.entries(deaths))(
-  "%s leaves no process behind, not even a stopped one",
+  "%s leaves no process behind, not even a stopped one, and no temporary folder",
   async (_name, die) => {
-    const dataDir = temporaryDir();
+    const [dataDir, temporary] = [temporaryDir(), temporaryDir()];
+    const folders = () => readdirSync(temporary).flatMap((name) => /^lightcone-(\w+)-/.exec(name)?.[1] ?? []);
     const lab = spawn(
       process.execPath,
-      [fileURLToPath(new URL("lab-process.ts", import.meta.url)), dataDir, workerEntry],
+      [fileURLToPath(new URL("lab-process.ts", import.meta.url)), dataDir, workerEntry, "--busy"],
       {
+        env: { ...process.env, TMPDIR: temporary },
         stdio: ["ignore", "pipe", "inherit"],
         detached: true,
       },
@@ -34,9 +36,12 @@ it.skipIf(skipped(process.platform === "win32", "Windows has no such signals")).
     const { pids, session } = JSON.parse(line) as { pids: number[]; session: string };
     expect(pids.filter(isRunning)).toEqual(pids);
     if (process.platform === "linux") expect(readFileSync(`/proc/${pids[1]}/stat`, "utf8")).toMatch(/\) T /);
+    expect(pids).toHaveLength(2);
+    expect(folders().toSorted()).toEqual(["read", "transfer"]);
     die(lab.pid!);
     await ended;
     await eventually(() => expect(pids.filter(isRunning)).toEqual([]));
+    await eventually(() => expect(folders()).toEqual([]));
 
     const file = SessionFile.open(session, true);
     expect(file.page(0, 20_000).some((event) => event.name === "pause")).toBe(true);
