@@ -18,7 +18,7 @@ function NoAnswer({ hasPicture }: { readonly hasPicture: boolean }) {
       <Unplug aria-hidden />
       <span>
         <b>Waiting for the lab.</b> This window keeps asking, and goes on by itself. If you stopped the lab
-        with Ctrl+Z, type <code>fg</code> in its terminal. If it has ended, start it again.
+        with Ctrl+Z, type “fg” in its terminal. If it has ended, start it again.
       </span>
     </div>
   );
