@@ -18,6 +18,9 @@ const innerChanges = /\(\s*((?:insert\s+into|update|delete\s+from|merge\s+into)\
 /** The outer query only lists the rows of the change, so its count shows that there were some. */
 const listedChange =
   /^\s*with\s+(\w+)\s+as\s*\(\s*(?:insert|update|delete|merge)\s.*\)\s*select\s+(?:[\w.*"]+(?:\s*,\s*[\w.*"]+)*\s+)?from\s+\1(?:\s+order\s+by\s[\w\s,."]*)?[\s;]*$/isu;
+/** An INSERT of VALUES within WITH has rows whatever the outer query answers, unless a clause can leave them out. */
+const insertOfValues = /^\s*with\s+\w+\s+as\s*\(\s*insert\s+into\s+[^\s(]+\s*(?:\([^()]*\)\s*)?values\s*\(/iu;
+const leavesRowsOut = /\b(?:conflict|except|intersect|limit|offset|fetch)\b/iu;
 const toSavepoint = /\brollback\s+(?:\w+\s+)?to\b/iu;
 /** Of a longer pipeline, `after` sees only so many different statements. */
 const wordsMax = 100;
@@ -40,10 +43,16 @@ function unknownCalls(sql: string): string[] {
   return [...names.difference(harmless)].slice(0, doubtsMax);
 }
 
+/** Whether the WITH of a query is known to have changed a row. */
+function hasChangedInWith(tag: string, sql: string): boolean {
+  if (/^SELECT [1-9]/u.test(tag) && listedChange.test(sql)) return true;
+  return tag.startsWith("SELECT") && insertOfValues.test(sql) && !leavesRowsOut.test(sql);
+}
+
 function effectOf(name: string, tag: string, sql: string | undefined): Outcome {
   if (sessionTags.test(tag)) return { name, effect: "none" };
   const isQuery = queryTags.test(tag) || (name === "COPY" && /\bto stdout\b/iu.test(sql ?? ""));
-  const isWrite = isQuery ? /^SELECT [1-9]/u.test(tag) && listedChange.test(sql ?? "") : !openTags.test(tag);
+  const isWrite = isQuery ? hasChangedInWith(tag, sql ?? "") : !openTags.test(tag);
   if (isWrite) return { name, effect: "write" };
   const mayChange = !isQuery || sql === undefined || changes.test(sql.replaceAll(rowLocks, ""));
   const inner = Array.from((sql ?? "").matchAll(innerChanges), ([, change]) => change!.toLowerCase());

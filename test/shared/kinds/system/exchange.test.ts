@@ -89,6 +89,22 @@ it.each([
   expect(sql(`with t as (delete from jobs returning id) ${query}`, tag, "I")!.effect).toBe(effect);
 });
 
+it.each([
+  ["with t as (insert into paid values (7)) select 1", "write"],
+  [
+    'WITH t AS (\n  INSERT INTO shop."Paid" (a, b) VALUES($1, $2) RETURNING a\n) SELECT count(*) FROM t',
+    "write",
+  ],
+  ["with t as (insert into paid values (7) on conflict do nothing) select 1", "unknown"],
+  ["with t as (insert into paid select * from due) select 1", "unknown"],
+  ["with t as (insert into paid (select 7 from due) union values (8) except values (8)) select 1", "unknown"],
+  ["with t as (insert into paid values (7) except select a from paid) select 1", "unknown"],
+  ["with t as (insert into paid values (7) limit 0) select 1", "unknown"],
+  ["select 'with t as (insert into paid values (7))'", "unknown"],
+])("an INSERT within WITH is a write only if it always has a row: %s", (statement, effect) => {
+  expect(sql(statement, "SELECT 1", "I")!.effect).toBe(effect);
+});
+
 it("takes no statement as a write that an error has rolled back", () => {
   const answer = frame("C", "DELETE 1\0") + frame("E", "\0") + frame("Z", "I");
   expect(connect("postgres")(frame("Q", "delete from t; select 1/0\0"), answer)!.effect).toBe("none");
@@ -178,7 +194,7 @@ it.each([
   ["call report(1)", "CALL", ["CALL", "report"]],
   ["do $$ begin end $$", "DO", ["DO"]],
   ["with t as (delete from jobs returning id) select id from t", "SELECT 0", ["SELECT delete from jobs"]],
-  ["with t as (insert into paid values (7)) select 1", "SELECT 1", ["SELECT insert into paid"]],
+  ["with t as (insert into paid select 7) select 1", "SELECT 1", ["SELECT insert into paid"]],
   ["update jobs set a = 1 where false", "UPDATE 0", ["UPDATE"]],
   ["insert into t values (1) on conflict do nothing", "INSERT 0 0", ["INSERT"]],
 ])("cannot tell whether %s wrote, and names the reason without its values", (statement, tag, doubts) => {
