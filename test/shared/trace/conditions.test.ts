@@ -75,7 +75,7 @@ it("names the settings of programs, real servers and the register", () => {
   const system = { settings: { reads: { default: "linearizable" }, fast: { default: false } } };
   const settings = { reads: "serializable", fast: false };
   expect(told(["cluster", { kind: "etcd", features: ["system"], system, settings }])).toEqual([
-    "reads serializable",
+    'setting reads = "serializable"',
   ]);
   const ofRegister = (requestTimeout: number) =>
     told(["cluster", { kind: "register", features: ["keys"], settings: { requestTimeout } }]);

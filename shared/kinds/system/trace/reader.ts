@@ -4,7 +4,6 @@ import { roleSpans } from "./roles.ts";
 import { lossOf, systemSentence } from "./sentences.ts";
 import { beginsSystemStep, systemNameIn } from "./session.ts";
 import { sentName, systemText } from "./words.ts";
-import { describeUnusual } from "../../../trace/unusual-settings.ts";
 import { isRecord } from "../../../events/detail.ts";
 
 /** The defaults are those that the session has recorded of the system file. Its passwords are recorded as stars. */
@@ -17,7 +16,8 @@ const unusualSettings: TraceReader["unusualSettings"] = ({ settings = {}, system
   );
   const { headline } = plainReader.unusualSettings({ settings: changed });
   const others = Object.entries(changed).filter(([, value]) => value !== false);
-  return { headline, others: describeUnusual(Object.fromEntries(others), {}) };
+  // The system's author has chosen these names, so a name and its value need not read as a phrase.
+  return { headline, others: others.map(([name, value]) => `setting ${name} = ${JSON.stringify(value)}`) };
 };
 
 export const systemReader: TraceReader = {
