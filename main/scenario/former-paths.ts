@@ -16,7 +16,7 @@ const commentOf = (relative: string, full: string): string =>
 
 const quoted = String.raw`("(?:[^"\\\x00-\x1f]|\\["\\bfnrt]|\\u[\da-f]{4})*")`;
 const comments = new RegExp(
-  String.raw`^# If this file is moved away from ${quoted}, it uses ${quoted}\.\r?\n`,
+  String.raw`^# If this file is moved away from ${quoted}, it uses ${quoted}\.(?:\r?\n|$)`,
   "gm",
 );
 

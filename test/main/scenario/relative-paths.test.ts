@@ -64,6 +64,8 @@ it.each(examples)(
 
     const moved = scenarioIn(text, "a", join(first, "archive", "hunt", "seed-1"));
     expect(moved).toEqual({ ...original, formerPaths: files.map((file) => join(first, file)) });
+    // An editor may remove the last line end.
+    expect(scenarioIn(text.trimEnd(), "a", join(first, "archive", "hunt", "seed-1"))).toEqual(moved);
 
     const corrected = scenarioIn(text.replaceAll(/(?<!# .*)\.\.\/\.\.\//g, "./"), "a", second);
     expect(fullPathsOf(corrected)).toEqual(files.map((file) => join(second, file)));
