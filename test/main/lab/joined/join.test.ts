@@ -140,8 +140,12 @@ describe("with one address", () => {
     await eventually(() => expect(lab.events.find(({ type }) => type === "lost")).toBeDefined());
     await lab.call("node.pause", { node: "node-1" });
     await lab.until({ ...allRunning, "node-1": "paused" });
+    // A request that is under way fails at any point between the acts below.
+    const unanswered = lab.call("data.get", { node: "node-1", key: "k" }).catch(() => undefined);
+    await eventually(() => expect(lab.events.map(({ name }) => name)).toContain("request-sent"));
 
     tunnel.cut();
+    await unanswered;
     await eventually(() =>
       expect(lab.actsOn("node-1").slice(-5)).toEqual([
         "pause",

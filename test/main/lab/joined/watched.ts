@@ -62,11 +62,12 @@ export class Watcher {
     });
   }
 
-  /** The names of the lab's own events about a node, oldest first. */
+  /** The names of the lab's own events about a node, oldest first. Requests are left out: they end at any time. */
   actsOn(node: string): string[] {
     return this.events
       .filter((event) => event.node === "lab" && event.detail?.["node"] === node)
-      .map(({ name }) => name);
+      .map(({ name }) => name)
+      .filter((name) => !name.startsWith("request-"));
   }
 
   /** Waits for this many receipts with their sends, and checks the order of all that is recorded. */
