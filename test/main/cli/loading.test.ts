@@ -44,7 +44,9 @@ const matching = (names: readonly string[], pattern: RegExp) => names.filter((na
 it.each(["--version", "--help"])("%s loads no subcommand, and no library but commander", (flag) => {
   const loaded = loadedBy(flag);
   expect(matching(loaded, /^main\/cli\/[\w-]+\.ts/).toSorted()).toEqual(
-    ["arguments", "bundle", "help", "program", "subcommands"].map((name) => `main/cli/${name}.ts`),
+    ["arguments", "bundle", "help", "kept-by-npm", "program", "subcommands"].map(
+      (name) => `main/cli/${name}.ts`,
+    ),
   );
   expect(matching(loaded, /node_modules\/(?!commander)|^(main|shared)\/kinds\/\w+\//)).toEqual([]);
 });
