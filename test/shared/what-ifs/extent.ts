@@ -11,12 +11,13 @@ import { changesIn } from "./results.ts";
 /** The steps behind the end: up to a late arrival, and where neither reason nor result follows the change. */
 const furtherMax = { arrival: 2, sequel: 7 };
 
-/** An event of the lab is drawn as a fault. A kill is drawn as the end of its process. */
+/** An event of the lab is drawn as a fault. A kill and the end of its process are one fault. */
 const shows = ({ figure: { story } }: SeenDiagram, { id, name, detail }: RecordedEvent): boolean =>
   story.markOf.has(id) ||
   story.faults.some(
     (fault) =>
-      fault.event === id || (name === "kill" && fault.kind === "down" && fault.node === detail!["node"]),
+      fault.event === id ||
+      (["kill", "exited"].includes(name) && fault.kind === "down" && fault.node === detail!["node"]),
   );
 
 function* decisionFindings({ reason }: Reasoned, diagrams: readonly SeenDiagram[]): Generator<string> {

@@ -22,6 +22,12 @@ it.each<[string, number, string[]]>([
   ],
   ["an entry that a restarted node does not know to be committed", 25, [crash("A", 1_245.333)]],
   ["a leader that crashes at the left edge", 29, [crash("S1", 789.735)]],
+  [
+    "an entry that is sent again after its write has timed out",
+    29,
+    ["drop: { message: APPEND, from: S1, to: S3, nth: 5 }"],
+  ],
+  ["a property that the crash itself breaks", 44, [crash("A", 32.725)]],
 ])("the what-if with %s passes all checks", (_, lesson, changes) => {
   const file = lessonFiles().find((each) => Number.parseInt(each) === lesson)!;
   const tried = play({ file, whatIfs: changes.map((change) => whatIfSchema.parse(parse(change))), link: "" });

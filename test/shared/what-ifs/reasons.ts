@@ -83,9 +83,10 @@ function* endingFindings(tried: Reasoned, decision: Decision): Generator<string>
   const [send, ...others] = changesIn(runs);
   if (ends === undefined || send?.type !== "send" || others.length > 0)
     return yield "reason that ends nothing";
-  if (send.request !== undefined && send.request === event.request) return;
   const [trigger] = stepOf(eventLog, send);
   const question = trigger!.type === "receive" ? eventLog.send(trigger!.message!) : undefined;
+  if (timeOrder(event, stepOf(eventLog, question ?? send)[0]!) < 0) yield "reason before the question";
+  if (send.request !== undefined && send.request === event.request) return;
   const asks = (asked: RecordedEvent | undefined) =>
     asked?.node === event.node && timeOrder(asked, event) < 0;
   if (!asks(send) && !(asks(question) && send.peer === event.node)) yield "reason that ends another request";

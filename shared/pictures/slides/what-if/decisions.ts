@@ -64,6 +64,10 @@ export function endOfRound(
   const isRepair = send.op === "get" && ["write", "ack"].includes(messageStyleOf(send).role ?? "");
   const isOfRequest = ({ event }: Decision) =>
     send.request !== undefined && event.request === send.request && !isRepair;
-  const ends = decisions.filter((decision) => decision.ends !== undefined);
+  // A write's id stays on its entry or its hint, which may be sent long after the write has ended.
+  const [asking] = stepOf(run.eventLog, questions[0]!);
+  const ends = decisions.filter(
+    ({ ends: ended, event }) => ended !== undefined && timeOrder(asking!, event) <= 0,
+  );
   return ends.find(follows) ?? ends.findLast(isOfRequest);
 }
