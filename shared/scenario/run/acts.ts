@@ -68,6 +68,11 @@ export class Acts implements Performer {
     this.#origin = outer;
   }
 
+  continuation(): (act: () => void) => void {
+    const origin = this.#origin;
+    return (act) => this.from(origin, act);
+  }
+
   perform(action: Action, done: Done, client?: string): void {
     switch (action.name) {
       case "put":
@@ -157,15 +162,13 @@ export class Acts implements Performer {
     { node, keys, prefix, client = `client-${node}`, ...options }: Action<"get-all">["value"],
     done: Done,
   ): void {
-    const origin = this.#origin;
+    const goOn = this.continuation();
     const get = (index: number, tries: number) => {
       if (index > keys) return done();
       const value = { ...options, node, key: `${prefix}${index}`, client };
       this.#data({ name: "get", value }, client, () => {
         const isAnswered = this.calls.lastOf(client).outcome === "ok";
-        this.from(origin, () =>
-          isAnswered || tries === getTries ? get(index + 1, 1) : get(index, tries + 1),
-        );
+        goOn(() => (isAnswered || tries === getTries ? get(index + 1, 1) : get(index, tries + 1)));
       });
     };
     get(1, 1);

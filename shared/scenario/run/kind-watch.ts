@@ -55,6 +55,8 @@ export interface Performer {
   perform(action: Action, done: Done, client?: string): void;
   /** Queues a request at its client. */
   ask(caller: Caller, returned: Wanted["returned"], make: Wanted["make"]): void;
+  /** The result carries out a later part of the present action, whose requests are then recorded as that action's. */
+  continuation(): (act: () => void) => void;
 }
 
 /** For a kind that needs to follow nothing. */

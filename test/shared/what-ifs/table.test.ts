@@ -137,3 +137,14 @@ it("draws the label of each node that brings the result about, also where the le
   const { deck } = checked(shipped(36), "crash: { node: B, at: 31.286 }");
   expect(wordsOn(deck, 0).filter((text) => text === "accepted eggs")).toHaveLength(2);
 });
+
+it("the read and the write of an append are one row", () => {
+  const text = `
+name: An append
+cluster: { nodes: [A, B, C], replication: { consistency: strong } }
+rarePaths: false
+steps: [{ after: 1s, do: { append: { node: B, keys: [cart], value: tea } }, caption: A step. }]`;
+  const { rows } = whatIfOn(text, whatIfSchema.parse({ crash: { node: "C", at: 1_000 } })).comparison;
+  const requests = rows.filter(({ topic }) => topic.about.kind === "request");
+  expect(requests.map(({ topic }) => topic.name)).toEqual(['“append "tea" to cart at B”']);
+});

@@ -134,9 +134,11 @@ export class StoreActs implements KindActs {
   #append({ keys, value, as, ...who }: Action<"append">["value"], done: Done): void {
     if (value === undefined)
       return this.#acts.ask({ ...who, as }, done, () => ({ request: listsRead(keys) }));
+    const goOn = this.#acts.continuation();
     const write: Wanted["returned"] = (_, answer) => {
       if (answer?.ok !== true) return done();
-      this.#acts.ask({ ...who, as }, done, () => ({ request: listsAppended(answer.transaction!, value) }));
+      const request = listsAppended(answer.transaction!, value);
+      goOn(() => this.#acts.ask({ ...who, as }, done, () => ({ request })));
     };
     this.#acts.ask(who, write, () => ({ request: listsRead(keys) }));
   }
