@@ -127,11 +127,12 @@ export function compare(played: WhatIfRuns): Comparison {
     ? []
     : (scenario.proof?.asked ?? scenario.proof?.look ?? []);
   const about = labels.flatMap((name) => lesson.labelled(name) ?? []);
+  const rows = [...topics, downTopic(runs)].map((each) => rowOf(runs, each, about));
+  // Results are shortened too, so they all get their forms before the first is shown.
+  for (const row of rows) onBoth((side) => row.topic.cell(row[side].value));
   return {
     runs,
-    rows: [...topics, downTopic(runs)]
-      .map((each) => rowOf(runs, each, about))
-      .sort((a, b) => rankOf(a) - rankOf(b)),
+    rows: rows.sort((a, b) => rankOf(a) - rankOf(b)),
     broken: [...new Set(whatIfs.flatMap((whatIf) => kind.brokenAssumption?.(runs.right, whatIf) ?? []))],
   };
 }

@@ -3,6 +3,7 @@
  * another one, a mark or an arrowhead. It crosses lines only where it must. Except on paper, a label with an anchor that
  * finds no place takes the nearest free room, with a leader line. The caller hears of each label that is left out.
  */
+import { ellipsise } from "../../../text/abbreviate.ts";
 import type { Way } from "../types.ts";
 import { nearestRoom } from "./leaders.ts";
 import {
@@ -147,9 +148,9 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
     return take({ label, box });
   });
   const leaders: Segment[] = [];
-  for (const { halo: _, ...label } of strays) {
+  const withLeader = (label: Label) => {
     const size = [widest(label.lines, measure), heightOfLines(label.lines)] as const;
-    const { fill, font } = label.lines[0]!;
+    const { font } = label.lines[0]!;
     const roomAt = (anchor: Point) =>
       nearestRoom(anchor, size, font.size, {
         ...room,
@@ -162,16 +163,40 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
     const [found] = [label.anchor!, ...(room.needsClearLeaders === true ? pointsOnWay(label) : [])]
       .flatMap((anchor) => roomAt(anchor) ?? [])
       .sort((a, b) => distance(...a.leader) - distance(...b.leader));
+    return found && { ...found, label };
+  };
+  for (const { halo: _, ...whole } of strays) {
+    const found = [whole, ...(room.slide === undefined ? [] : cutFurther(whole))]
+      .values()
+      .map(withLeader)
+      .find((each) => each !== undefined);
     if (found === undefined) {
-      room.onLeftOut?.(label);
+      room.onLeftOut?.(whole);
       continue;
     }
+    const { label } = found;
+    const { fill } = label.lines[0]!;
     leaders.push(found.leader);
     shapes.unshift({ kind: "path", points: found.leader, stroke: fill, width: 1, opacity: 0.7 });
     shapes.push(...take({ label, box: found.box }, true));
   }
   return shapes;
 }
+
+/** The letters to which a slide cuts a label that finds no room. */
+const cutsTo = [24, 16];
+
+/** Only a label with a shortened key or value is cut further. Other words would lose their meaning. */
+const cutFurther = (label: Label): Label[] =>
+  label.lines[0]!.text.includes("…")
+    ? cutsTo.map((most) => ({
+        ...label,
+        lines: label.lines.map((line) => ({
+          ...line,
+          text: ellipsise(line.text, most).replace(/…+$/u, "…"),
+        })),
+      }))
+    : [];
 
 /** Further points of its message at which a label's leader line may end. */
 const pointsOnWay = ({ way }: Label): Point[] =>
