@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../ids.ts";
 import { type Picture, pictureOf } from "../../story/picture/picture.ts";
 import { type Lane, slideRowsOf } from "../../story/picture/rows.ts";
-import { type Frame, plotOf } from "../../story/picture/sheet.ts";
+import { type Frame, plotOf, type SlideFrame } from "../../story/picture/sheet.ts";
 import { descriptionOf } from "../../story/summary.ts";
 import type { Story } from "../../story/types.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
@@ -18,6 +18,8 @@ import { tell } from "./story.ts";
 
 /** Font sizes in pixels. A diagram takes the largest in which all its words have room. */
 const ems = [28, 25, 22] as const;
+/** If a label finds no room in the smallest type, the slide counts as crowded. These lengths are tried in turn. */
+const crowdedLettersMax = [Infinity, 27, 18] as const;
 /** In multiples of the font size: the room before the first mark and behind the last one, and the largest unit of the axis. */
 const room = { before: 3, beforeWithCards: 2.4, behind: 3.2, unit: 6 };
 
@@ -108,13 +110,25 @@ export class Diagram implements Figure {
       if (flawsOf(drawn) < flawsOf(best)) best = drawn;
     }
     const smallest = unplacedIn(best) === 0 ? best : this.#drawIn(canvas, selected, sizeMin, sizeMin);
-    return unplacedIn(smallest) < unplacedIn(best) ? smallest : best;
+    if (unplacedIn(smallest) < unplacedIn(best)) best = smallest;
+    for (const lettersMax of crowdedLettersMax) {
+      if (best.missing.length === 0) break;
+      const drawn = this.#drawIn(canvas, selected, sizeMin, sizeMin, { lettersMax });
+      if (drawn.missing.length < best.missing.length) best = drawn;
+    }
+    return best;
   }
 
-  #drawIn(canvas: Canvas, selected: number | null, em: number, least: number): DrawnDiagram {
+  #drawIn(
+    canvas: Canvas,
+    selected: number | null,
+    em: number,
+    least: number,
+    crowded?: SlideFrame["crowded"],
+  ): DrawnDiagram {
     const { isCompact = false, accented = [] } = this.#script;
     const clients = this.#clients;
-    const slide = { isCompact, clients, sizeMin: least };
+    const slide = { isCompact, clients, sizeMin: least, crowded };
     const below = drawCardsBelow(this.cards, this.#lanes.length + clients.length, canvas);
     const height = below?.top ?? canvas.height;
     const rows = slideRowsOf(this.story, { height, em, lanes: this.#lanes }, slide);

@@ -3,9 +3,9 @@
  * another one, a mark or an arrowhead. It crosses lines only where it must. Except on paper, a label with an anchor that
  * finds no place takes the nearest free room, with a leader line. The caller hears of each label that is left out.
  */
-import { ellipsise } from "../../../text/abbreviate.ts";
 import type { Way } from "../types.ts";
 import { nearestRoom } from "./leaders.ts";
+import { withLongestBroken } from "./shorter-labels.ts";
 import {
   around,
   between,
@@ -166,10 +166,8 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
     return found && { ...found, label };
   };
   for (const { halo: _, ...whole } of strays) {
-    const found = [whole, ...(room.slide === undefined ? [] : cutFurther(whole))]
-      .values()
-      .map(withLeader)
-      .find((each) => each !== undefined);
+    const found =
+      withLeader(whole) ?? (room.slide && withLeader({ ...whole, lines: withLongestBroken(whole.lines) }));
     if (found === undefined) {
       room.onLeftOut?.(whole);
       continue;
@@ -182,21 +180,6 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
   }
   return shapes;
 }
-
-/** The letters to which a slide cuts a label that finds no room. */
-const cutsTo = [24, 16];
-
-/** Only a label with a shortened key or value is cut further. Other words would lose their meaning. */
-const cutFurther = (label: Label): Label[] =>
-  label.lines[0]!.text.includes("…")
-    ? cutsTo.map((most) => ({
-        ...label,
-        lines: label.lines.map((line) => ({
-          ...line,
-          text: ellipsise(line.text, most).replace(/…+$/u, "…"),
-        })),
-      }))
-    : [];
 
 /** Further points of its message at which a label's leader line may end. */
 const pointsOnWay = ({ way }: Label): Point[] =>

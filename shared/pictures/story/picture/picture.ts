@@ -23,6 +23,7 @@ import { isAnchoredIn, type Label, type PlacedLabel, placeLabels } from "./label
 import type { Row } from "./rows.ts";
 import { around, type Box, overlaps, type Point, type Shape, verticalLine } from "../../drawing/shapes.ts";
 import { type Focus, type Frame, Sheet } from "./sheet.ts";
+import { cutSooner } from "./shorter-labels.ts";
 import { ellipsise } from "../../../text/abbreviate.ts";
 
 export interface Picture {
@@ -107,8 +108,9 @@ function drawn(sheet: Sheet): Picture {
     else if (group !== undefined) omissions += 1;
   };
   const names = (frame.paper?.drawEdges ?? (frame.slide === undefined ? namesOf : slideNamesOf))(sheet);
+  const crowded = frame.slide?.crowded;
   const labels = placeLabels(
-    sheet.labels,
+    crowded === undefined ? sheet.labels : cutSooner(sheet.labels, crowded.lettersMax),
     {
       bounds,
       taken,

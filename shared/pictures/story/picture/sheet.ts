@@ -52,9 +52,11 @@ interface SlideFocus {
   readonly hidesVerdict: boolean;
 }
 
-interface SlideFrame {
+export interface SlideFrame {
   readonly clients: readonly string[];
   readonly sizeMin: number;
+  /** On a crowded slide, stressed labels have no larger type, and those that are cut end after so many letters. */
+  readonly crowded?: { readonly lettersMax: number } | undefined;
   /** True when the picture may have only half a slide. Its margins and bars are lower. */
   readonly isCompact?: boolean;
 }
@@ -210,7 +212,8 @@ export class Sheet {
 
   /** `scale` is in multiples of the font size. */
   font(scale: number, weight = 500): Font {
-    return { size: Math.max(this.frame.slide?.sizeMin ?? 0, this.em * scale), weight };
+    const { sizeMin = 0, crowded } = this.frame.slide ?? {};
+    return { size: crowded === undefined ? Math.max(sizeMin, this.em * scale) : sizeMin, weight };
   }
 
   get inOrder(): Shape[][] {
