@@ -14,10 +14,13 @@ import { eventsOfCall } from "./call-events.ts";
 import { type Runs, type SettledRun, topic, type Topic } from "./topic.ts";
 import { inTurn, listedOr, timesText } from "./words.ts";
 
+type Transaction = NonNullable<Extract<CallRecord["answer"], { ok: true }>["transaction"]>;
+
 /** What a client is told. */
 type Told =
   | { readonly kind: "read"; readonly values: readonly string[] }
   | { readonly kind: "ok"; readonly result?: Json | undefined }
+  | { readonly kind: "transaction"; readonly result: Transaction }
   | { readonly kind: "error"; readonly code: string; readonly isDefinite: boolean }
   | { readonly kind: "open" };
 
@@ -31,13 +34,31 @@ function toldTo({ call: { request }, answer }: CallRecord): Told {
   if (isRead) return { kind: "read", values: answer.values.toSorted() };
   // An action of an algorithm only returns its node's label.
   if (request.kind === "call" && "action" in request.request) return { kind: "ok" };
-  return { kind: "ok", result: answer.result ?? answer.transaction };
+  if (answer.transaction !== undefined) return { kind: "transaction", result: answer.transaction };
+  return { kind: "ok", result: answer.result };
 }
 
 const errorText = (code: string): string =>
   code === "unreachable" ? "node is down" : code.replaceAll("_", " ");
 
-function toldCell({ quoted, short }: Runs, told: Told): string {
+/** The results of a longer transaction are shortened as a whole. */
+const resultsMax = 2;
+
+/** " (cart = “tea”, version 4)". A key that was only written has no value. */
+function resultsText({ quoted, short }: Runs, { results }: Transaction): string {
+  const all = results
+    .map(({ key, value, version }) => {
+      if (value === null) return `${short(key)} is absent`;
+      return `${short(key)}${value === undefined ? "" : ` = ${quoted(value)}`}, version ${version}`;
+    })
+    .join("; ");
+  return results.length === 0 ? "" : ` (${results.length > resultsMax ? short(all) : all})`;
+}
+
+function toldCell(runs: Runs, told: Told): string {
+  const { quoted, short } = runs;
+  if (told.kind === "transaction")
+    return `${told.result.succeeded ? "ok" : "comparison fails"}${resultsText(runs, told.result)}`;
   if (told.kind === "read") return listedOr(told.values.map(quoted));
   if (told.kind === "ok") return told.result == null ? "ok" : short(JSON.stringify(told.result));
   return told.kind === "open"
@@ -47,6 +68,8 @@ function toldCell({ quoted, short }: Runs, told: Told): string {
 
 function predicateOf(runs: Runs, told: Told): string {
   if (told.kind === "open") return "gets no answer";
+  if (told.kind === "transaction")
+    return `${told.result.succeeded ? "succeeds" : "fails its comparison"}${resultsText(runs, told.result)}`;
   if (told.kind === "error")
     return `${told.isDefinite ? "fails" : "is not acknowledged"} (${errorText(told.code)})`;
   return told.kind === "ok" && told.result == null ? "succeeds" : `returns ${toldCell(runs, told)}`;

@@ -28,8 +28,9 @@ function answerTo({ call: { request }, answer }: CallRecord): object {
   if (!answer.ok) return { kind: "error", code: answer.code, isDefinite: isRead || answer.definite };
   if (isRead) return { kind: "read", values: answer.values.toSorted() };
   const isAction = request.kind === "call" && "action" in request.request;
-  const result = isAction ? undefined : (answer.result ?? answer.transaction);
-  return JSON.parse(JSON.stringify({ kind: "ok", result })) as object;
+  const result = isAction ? undefined : (answer.transaction ?? answer.result);
+  const kind = answer.transaction === undefined ? "ok" : "transaction";
+  return JSON.parse(JSON.stringify({ kind, result })) as object;
 }
 
 /** Only a row of one call tells how long the client has waited. */
