@@ -12,6 +12,7 @@ import { measure, wordsOn } from "../pictures/slides/decks.ts";
 import { diagramsTellResult } from "./extent.ts";
 import { lessonFiles, whatIfOn } from "./offers.ts";
 import { type Reasoned, reasonFollowsRule } from "./reasons.ts";
+import { changesIn } from "./results.ts";
 
 const played = (lesson: number, change: string) =>
   whatIfOn(
@@ -104,6 +105,15 @@ describe("the checks find", () => {
     const other = decisionsOf(tried).findLast(({ ends, event }) => ends !== undefined && event.node === "C")!;
     expect(reasonFollowsRule(withReason(tried, "ending decision", other)).join()).toContain(
       "another request",
+    );
+  });
+
+  it("the end of a request that came before its message was sent again", () => {
+    const tried = played(29, "drop: { message: APPEND, from: S1, to: S3, nth: 5 }");
+    const [send] = changesIn(tried.runs);
+    const early = decisionsOf(tried).find(({ ends, event }) => ends && event.request === send!.request)!;
+    expect(reasonFollowsRule(withReason(tried, "ending decision", early)).join()).toContain(
+      "before the question",
     );
   });
 

@@ -11,6 +11,7 @@ import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import { eventsOfKey } from "../../../trace/search/subjects.ts";
+import { stepOf } from "../../../trace/steps.ts";
 import { isLab } from "../../../events/typed.ts";
 import { Diagram } from "../diagram/diagram.ts";
 import type { Script } from "../diagram/script.ts";
@@ -78,12 +79,18 @@ export class Steps {
 
   /** That of the last step up to this event. A kill counts as the end of its process. */
   indexOf(event: RecordedEvent): number {
+    const end = this.#endOf(event);
     return Math.max(
       0,
       this.firsts.findLastIndex((first) =>
-        event.node === labLane ? first.at <= event.at : timeOrder(first, event) <= 0,
+        event.node === labLane ? first.at <= event.at : timeOrder(first, end) <= 0,
       ),
     );
+  }
+
+  /** A node that learns of a loss may react at once, and the two are drawn together. */
+  #endOf(event: RecordedEvent): RecordedEvent {
+    return event.type === "lost" ? stepOf(this.#run.eventLog, event).at(-1)! : event;
   }
 
   /** Both indexes are drawn. `isFinal`: it ends with the result. */
@@ -95,7 +102,7 @@ export class Steps {
       (event) =>
         next !== undefined &&
         (event.type === "lost" || event.name === "exited") &&
-        timeOrder(event, next) < 0,
+        timeOrder(this.#endOf(event), next) < 0,
     );
     const part =
       next === undefined ? eventLog : new Moments(eventLog).until([own!, ...ends].sort(timeOrder).at(-1));
