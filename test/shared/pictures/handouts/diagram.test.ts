@@ -41,6 +41,30 @@ async function read(source: DiagramSource, widthCm?: number, takesSeveral = true
   return { ...reading, notes, pages: files.length, text: reading.words.map(({ text }) => text).join(" ") };
 }
 
+interface Look {
+  readonly start: number;
+  readonly hasKey: boolean;
+  readonly widthCm: number;
+}
+
+/** Checks the diagram of twelve requests for each look. */
+async function messagesRead(name: string, seed: number, looks: readonly Look[]): Promise<number> {
+  let messages = 0;
+  const { eventLog } = played(name, seed);
+  const truth = new Causality(eventLog);
+  const requests = eventLog.all.filter((event) => ["request", "broadcast"].includes(event.name));
+  for (const { start, hasKey, widthCm } of looks) {
+    const index = start % Math.max(1, requests.length - 12);
+    const [from, to] = [requests[index]!, requests[index + 12] ?? requests.at(-1)!];
+    const span = { from: from.at - eventLog.first, to: to.at - eventLog.first };
+    const source = sourceOf(eventLog, { ...span, ...(hasKey && from.key && { key: from.key }) });
+    const reading = await read(source, widthCm);
+    expect([...wrongOrders(source, reading, truth), ...reading.flaws]).toEqual([]);
+    messages += reading.messages.length;
+  }
+  return messages;
+}
+
 it.each(sweepOver(["storm-requests", "storm-kv", "storm-operators", "storm-raft", "storm-broadcast"]))(
   "%s: a reader finds only true orders, and no word covers another",
   async (name) => {
@@ -48,24 +72,18 @@ it.each(sweepOver(["storm-requests", "storm-kv", "storm-operators", "storm-raft"
     let messages = 0;
     await fc.assert(
       fc.asyncProperty(fc.integer({ min: 1, max: 1e6 }), fc.tuple(look, look), async (seed, looks) => {
-        const { eventLog } = played(name, seed);
-        const truth = new Causality(eventLog);
-        const requests = eventLog.all.filter((event) => ["request", "broadcast"].includes(event.name));
-        for (const { start, hasKey, widthCm } of looks) {
-          const index = start % Math.max(1, requests.length - 12);
-          const [from, to] = [requests[index]!, requests[index + 12] ?? requests.at(-1)!];
-          const span = { from: from.at - eventLog.first, to: to.at - eventLog.first };
-          const source = sourceOf(eventLog, { ...span, ...(hasKey && from.key && { key: from.key }) });
-          const reading = await read(source, widthCm);
-          expect([...wrongOrders(source, reading, truth), ...reading.flaws]).toEqual([]);
-          messages += reading.messages.length;
-        }
+        messages += await messagesRead(name, seed, looks);
       }),
       { numRuns: 1 },
     );
     expect(messages).toBeGreaterThan(0);
   },
 );
+
+it("draws the requests to a dead node in their order", async () => {
+  const look = { start: 0, hasKey: false, widthCm: 8.5 };
+  expect(await messagesRead("storm-operators", 1, [look])).toBeGreaterThan(0);
+});
 
 it("draws a slow message from where it was sent, in the window's words, and says what it leaves out", async () => {
   const source = { ...lesson("02-reply-before-question"), title: "Test" };

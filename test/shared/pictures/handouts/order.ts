@@ -6,15 +6,19 @@ import type { Causality } from "../../../../shared/trace/order/causality.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import type { Reading, Sign } from "./reader.ts";
 
-/** The story only names the signs: the third one on a lane stands for the events of the lane's third step or death. */
+/**
+ * The story only names the signs: the third one on a lane stands for the events of the lane's third step or fault. The
+ * faults with a sign are deaths, and acts such as a request that gets no answer.
+ */
 function eventsOfSigns(source: DiagramSource, signs: readonly Sign[]) {
   const { story, from } = storyOfPart(source, { eventsMax: Infinity });
-  const deaths = story.faults.flatMap((fault) => {
+  const faults = story.faults.flatMap((fault) => {
     const event = source.eventLog.event(fault.event)!;
-    const isSeen = fault.kind === "down" && Number.isFinite(fault.from) && event.at >= from;
+    const isSeen =
+      (fault.kind === "down" || fault.kind === "act") && Number.isFinite(fault.from) && event.at >= from;
     return isSeen ? { node: fault.node, x: fault.from, events: [event] } : [];
   });
-  const steps = [...story.marks, ...deaths].sort((a, b) => a.x - b.x);
+  const steps = [...story.marks, ...faults].sort((a, b) => a.x - b.x);
   expect(signs.map(({ lane }) => lane)).toEqual(steps.map(({ node }) => node));
   const events = new Map(
     signs.map((sign, index): [Sign, readonly RecordedEvent[]] => [sign, steps[index]!.events]),
