@@ -80,14 +80,24 @@ export function labelForms(
     [...withOwners(6, false, false), ...broken],
     [...withOwners(6, false), ...broken],
     [...withOwners(6, true), ...broken],
+    withNoteBeside(withOwners(6, false, false), broken),
   ];
-  const partial = [[...chips(6), ...status], [...chips(0), ...status], status];
+  // Without its words, a value in the log would look like one that is applied.
+  const applied = (lengthMax: number) =>
+    chips(lengthMax).filter((_, index) => !groups[index]!.values[0]!.isLogged);
+  const partial = [[...applied(6), ...status], [...applied(0), ...status], status];
   const formsOf = (all: readonly (readonly Row[])[], size: number) =>
     all
       .filter((rows) => rows.length > 0)
       .map((rows) => ({ ...labelOf(rows, size), isPartial: all === partial }));
   return [...formsOf(whole, em), ...(em > emMin ? formsOf(whole, emMin) : []), ...formsOf(partial, em)];
 }
+
+/** One row less: the first note stands beside the first value. */
+const withNoteBeside = (
+  [first = [], ...rows]: readonly Row[],
+  [note = [], ...notes]: readonly Row[],
+): Row[] => [[...first, ...note], ...rows, ...notes].filter((row) => row.length > 0);
 
 const hintRows = (lead: string, owners: string, isNarrow: boolean): Row[] =>
   (isNarrow ? [`${lead} for`, owners] : [`${lead} for ${owners}`]).map((text) => [{ text, look: "plain" }]);

@@ -47,14 +47,15 @@ const rank = ({ holds, status, isLeader }: NodeFacts) =>
 
 const fewNodes = 6;
 
-/** Where all of many nodes should hold a key, the most frequent value is said once, and only the others get chips. */
+/**
+ * Where all of many nodes should hold a key, the most frequent value is said once, and only the others get chips. A
+ * value that is only in a node's log always gets one.
+ */
 export function usualValue(nodes: readonly NodeFacts[]): ValueChip | null {
-  const chips = nodes.map(({ holds }) => holds.flatMap(({ values }) => values));
-  if (
-    nodes.length <= fewNodes ||
-    chips.some((own) => own.length !== 1 || own[0]!.keptFor || own[0]!.isLogged)
-  )
-    return null;
+  const chips = nodes.map(({ holds }) =>
+    holds.flatMap(({ values }) => values.filter((chip) => !chip.isLogged)),
+  );
+  if (nodes.length <= fewNodes || chips.some((own) => own.length !== 1 || own[0]!.keptFor)) return null;
   const alike = [...Map.groupBy(chips.flat(), ({ text }) => text).values()];
   return alike.sort((a, b) => b.length - a.length)[0]![0]!;
 }
@@ -71,7 +72,12 @@ export function placeMapLabels(given: Given): PlacedLabels {
   const faults = loud.length <= wordedLinksMax ? loud : [];
   const ofNodes = ranked.map((facts): Wish<Label> => {
     const place = places.get(facts.node)!;
-    const holds = facts.holds.filter(({ values }) => values[0]!.text !== usual?.text);
+    const holds = facts.holds
+      .map((hold) => ({
+        ...hold,
+        values: hold.values.filter(({ text, isLogged }) => isLogged || text !== usual?.text),
+      }))
+      .filter(({ values }) => values.length > 0);
     return {
       beside: { ...place, radius },
       towards: place.outward,
