@@ -1,7 +1,8 @@
 import { describe } from "vitest";
-import { sweep } from "../../sweep.ts";
-import { improviseByHand } from "./session.ts";
+import { sweep, sweepOver } from "../../sweep.ts";
+import { improvise, improviseByHand } from "./session.ts";
 import { testSeeds } from "./test-seeds.ts";
 
-testSeeds(sweep(24, 1));
+// In session 374, a page with a fault's table is too long. In 549, sixteen nodes on the map have a write in their logs.
+testSeeds(sweep(24, 1), improvise, sweepOver([374, 549], 0));
 describe("by hand", () => testSeeds(sweep(12, 1), improviseByHand));

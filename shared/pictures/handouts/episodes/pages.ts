@@ -16,6 +16,7 @@ import { wholeDiagram } from "./demonstration.ts";
 import { writeIllustration } from "./illustration.ts";
 import {
   asLine,
+  type Attempt,
   type Choice,
   fittingDiagram,
   illustrationFor,
@@ -46,14 +47,24 @@ const diagramSizes = [
   { events: 24 },
   { events: 10 },
 ];
+
+interface EpisodeLayout {
+  readonly stepsMax: number;
+  readonly sizes: readonly Attempt[];
+  /** True when the table of a fault's impact is left out, apart from its headline. */
+  readonly lacksTable?: boolean;
+}
+
+const smallDiagrams = [10, 2].map((events) => ({ events, zoom: 0.86 }));
 /** From the fullest page of an episode to the shortest. Only many lanes need more than the first. */
-const episodeLayouts = [
+const episodeLayouts: readonly EpisodeLayout[] = [
   { stepsMax: 18, sizes: diagramSizes },
   { stepsMax: 12, sizes: [{ events: 10 }] },
   { stepsMax: 6, sizes: [{ events: 10 }, { events: 5 }, { events: 2 }] },
   { stepsMax: 3, sizes: [{ events: 10 }, { events: 2 }] },
   // Text of 6 points, in which the diagram may need a row less.
-  { stepsMax: 3, sizes: [10, 2].map((events) => ({ events, zoom: 0.86 })) },
+  { stepsMax: 3, sizes: smallDiagrams },
+  { stepsMax: 3, sizes: smallDiagrams, lacksTable: true },
 ];
 /** From the fullest summary to the shortest. */
 const summaries = [
@@ -130,30 +141,32 @@ function episodePage(
   episode: Episode,
   place: string,
   newColumn: () => Column,
-  layouts: typeof episodeLayouts,
+  layouts: readonly EpisodeLayout[],
 ): Column {
   const { inquiry } = choice.episodes;
   const account = accountOf(inquiry, episode);
   const { eventLog } = inquiry;
   const illustration = illustrationFor(inquiry, episode);
-  const around = (diagram: Block | null, stepsMax: number): Column => {
+  const around = (diagram: Block | null, { stepsMax, lacksTable = false }: EpisodeLayout): Column => {
     const column = newColumn();
     column.write("quiet", [choice.title, describeCluster(eventLog), place].filter(Boolean).join(" · "));
     writeConditions(column, eventLog, episode);
     column.write("title", asLine(episode.title));
     writeAccount(column, episode, account);
     const table = episode.kind === "fault" ? tableOfRow(episode.example) : null;
-    if (table !== null) column.writeTable(table);
+    if (table !== null && lacksTable)
+      column.write("finding", `${table.headline} (The web page has the table.)`);
+    else if (table !== null) column.writeTable(table);
     if (illustration !== null) writeIllustration(column, illustration);
     if (diagram !== null) column.add(diagram, diagramGap);
     writeSteps(column, eventLog, account, stepsMax);
     writeTerms(column, eventLog);
     return column;
   };
-  const write = ({ stepsMax, sizes }: (typeof episodeLayouts)[number]): Column => {
-    if (illustration?.replacesDiagram === true) return around(null, stepsMax);
-    const hasRoom = (diagram: Block) => fitsPage(around(diagram, stepsMax));
-    return around(fittingDiagram({ inquiry, episode, account }, newColumn(), hasRoom, sizes), stepsMax);
+  const write = (layout: EpisodeLayout): Column => {
+    if (illustration?.replacesDiagram === true) return around(null, layout);
+    const hasRoom = (diagram: Block) => fitsPage(around(diagram, layout));
+    return around(fittingDiagram({ inquiry, episode, account }, newColumn(), hasRoom, layout.sizes), layout);
   };
   // A page that must grow anyway leaves out no more than usual.
   return layouts.values().map(write).find(fitsPage) ?? write(episodeLayouts[0]!);

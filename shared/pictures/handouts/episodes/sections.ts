@@ -137,7 +137,7 @@ export const illustrationFor = (inquiry: Inquiry, episode: Episode): Illustratio
   isLoaded(inquiry, episode) ? illustrationOf(inquiry.eventLog, episode) : null;
 
 /** A diagram with about so many events. With a `zoom` above 1, it must fit into one row with all its labels. */
-interface Attempt {
+export interface Attempt {
   readonly events: number;
   readonly zoom?: number;
 }
