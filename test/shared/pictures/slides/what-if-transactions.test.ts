@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { asNodeId } from "../../../../shared/ids.ts";
 import { compare } from "../../../../shared/pictures/slides/what-if/comparison.ts";
 import { whatIfOn } from "../../what-ifs/offers.ts";
 
@@ -14,7 +15,7 @@ function rowsOfAppends(keys: string[]) {
     })),
     end: "300ms",
   });
-  return compare(whatIfOn(lesson, { crash: { node: "B", at: 150 } }).runs).rows;
+  return compare(whatIfOn(lesson, { crash: { node: asNodeId("B"), at: 150 } }).runs).rows;
 }
 
 it("tells what a transaction has read and written in words", () => {
