@@ -5,4 +5,5 @@ import { testSeeds } from "./test-seeds.ts";
 
 // In session 374, a page with a fault's table is too long. In 549, sixteen nodes on the map have a write in their logs.
 testSeeds(sweep(24, 1), improvise, sweepOver([374, 549], 0));
-describe("by hand", () => testSeeds(sweep(12, 1), improviseByHand));
+// In session 22, more messages wait than have room right behind their sends.
+describe("by hand", () => testSeeds(sweep(12, 1), improviseByHand, sweepOver([22], 0)));

@@ -10,6 +10,7 @@ import type { Sheet } from "./sheet.ts";
 /** In multiples of the font size: half the side of a badge, and the distances from its send that are tried. */
 const badgeRadius = 0.72;
 const leads = [3, 4.7, 6.4, 1.3, 8.1, 9.8, 11.5];
+const badgePitch = 1.7;
 
 /** The heights between the lanes that a message passes, from its receiver back to its sender. */
 function heightsOf(sheet: Sheet, { from, receivers }: Stub, start: number): number[] {
@@ -35,7 +36,14 @@ function badgePlace(sheet: Sheet, stub: Stub, start: Point, badges: readonly Poi
   const isClear = (place: Point) =>
     !lines.some((line) => crosses(line, boxAt(place))) &&
     !badges.some((badge) => crosses([start, place], boxAt(badge)));
-  for (const row of rows) {
+  // Where those are all taken, the badge goes on to the right, and then back to the left.
+  const count = Math.floor((plot.right - plot.left) / (em * badgePitch));
+  const columns = Array.from({ length: count }, (_, index) => plot.right - index * em * badgePitch);
+  const further = [
+    ...columns.filter((x) => x > start[0]).toReversed(),
+    ...columns.filter((x) => x <= start[0]),
+  ];
+  for (const row of [...rows, ...further.map((x) => rows.map(([first]): Point => [x, first![1]]))]) {
     const free = row.filter((place) => !badges.some((badge) => overlaps(boxAt(badge), boxAt(place))));
     if (free.length > 0) return free.find(isClear) ?? free[0]!;
   }
