@@ -26,7 +26,7 @@ import {
   writeConditions,
 } from "./sections.ts";
 import { counted } from "../../../text/phrases.ts";
-import { tableOfRow } from "../../../trace/impact/table.ts";
+import { type ImpactTable, tableOfRow } from "../../../trace/impact/table.ts";
 
 export interface Page {
   /** That of its episode, or `summaryId`. */
@@ -51,7 +51,7 @@ const diagramSizes = [
 interface EpisodeLayout {
   readonly stepsMax: number;
   readonly sizes: readonly Attempt[];
-  /** True when the table of a fault's impact is left out, apart from its headline. */
+  /** True when the table of a fault's impact is left out, apart from its headline and its notes. */
   readonly lacksTable?: boolean;
 }
 
@@ -136,6 +136,14 @@ function summaryPage(choice: Choice, newColumn: () => Column): Column {
   return summaries.values().map(write).find(fitsPage) ?? write(summaries.at(-1)!);
 }
 
+/** The notes stay, because they qualify the headline. */
+const withoutFigures = ({ headline, notes }: ImpactTable): ImpactTable => ({
+  headline: `${headline} (The web page has the table.)`,
+  columns: [],
+  rows: [],
+  notes,
+});
+
 function episodePage(
   choice: Choice,
   episode: Episode,
@@ -154,9 +162,7 @@ function episodePage(
     column.write("title", asLine(episode.title));
     writeAccount(column, episode, account);
     const table = episode.kind === "fault" ? tableOfRow(episode.example) : null;
-    if (table !== null && lacksTable)
-      column.write("finding", `${table.headline} (The web page has the table.)`);
-    else if (table !== null) column.writeTable(table);
+    if (table !== null) column.writeTable(lacksTable ? withoutFigures(table) : table);
     if (illustration !== null) writeIllustration(column, illustration);
     if (diagram !== null) column.add(diagram, diagramGap);
     writeSteps(column, eventLog, account, stepsMax);
