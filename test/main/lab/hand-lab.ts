@@ -16,9 +16,10 @@ export const forInstructor = (lab: RunningLab): RunningLab & Examined =>
     truthAt: async (node: string) => truthAt(await lab.node(node)),
   });
 
-/** It is closed when the test ends. */
+/** It has no cluster unless it resumes one, and it is closed when the test ends. */
 export async function realLab(options: Partial<LabOptions> = {}): Promise<RunningLab & Examined> {
-  const lab = await RunningLab.start({ nodes: 1, pace: "slow", ...options });
+  const all: Partial<LabOptions> = { pace: "slow", ...options };
+  const lab = options.resume === undefined ? RunningLab.withoutCluster(all) : await RunningLab.start(all);
   onTestFinished(() => lab.close());
   return forInstructor(lab);
 }

@@ -51,7 +51,7 @@ it("tells what the user did and saw, and the lab's index tells the same", async 
 });
 
 it("blames a write that was not flushed on the power cuts, and not on an earlier restart", async () => {
-  const lab = await RunningLab.start();
+  const lab = RunningLab.withoutCluster();
   onTestFinished(() => lab.close());
   const nodes = ["node-1", "node-2", "node-3"];
   await lab.call("cluster.new", { nodes: 3, load: 0, storage: { sync: "off" } });

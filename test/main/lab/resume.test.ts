@@ -26,7 +26,7 @@ const kept = ({ id, clockStore, storage, dataDir }: NodeState) => ({ id, clockSt
 
 describe("a cluster of an earlier lab", () => {
   it("is resumed with its nodes, data, clocks and settings, in a new session", async () => {
-    const first = await RunningLab.start({ nodes: 1 });
+    const first = RunningLab.withoutCluster();
     await first.call("cluster.new", {
       nodes: 3,
       preset: "lan",

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { LabOptions } from "../../../main/lab/lab.ts";
+import { type LabOptions, openLab } from "../../../main/lab/lab.ts";
 import type {
   CommandName,
   CommandParams,
@@ -15,9 +15,18 @@ import type {
 import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { eventually } from "../../eventually.ts";
 import { workerEntry } from "../../entries.ts";
-import { type InProcessLab, startLab } from "./in-process.ts";
+import { connectable, type InProcessLab, startLab } from "./in-process.ts";
 
 export { eventually };
+
+const withDefaults = (options: Partial<LabOptions>): LabOptions => ({
+  nodes: 3,
+  opsPerSecond: 0,
+  workerEntry,
+  version: "0.0.0",
+  ...options,
+  dataDir: options.dataDir ?? mkdtempSync(join(tmpdir(), "lightcone-lab-")),
+});
 
 export class RunningLab {
   readonly lab: InProcessLab;
@@ -34,16 +43,14 @@ export class RunningLab {
   }
 
   static async start(options: Partial<LabOptions> = {}): Promise<RunningLab> {
-    const dataDir = options.dataDir ?? mkdtempSync(join(tmpdir(), "lightcone-lab-"));
-    const lab = await startLab({
-      dataDir,
-      nodes: 3,
-      opsPerSecond: 0,
-      workerEntry,
-      version: "0.0.0",
-      ...options,
-    });
-    return new RunningLab(lab, dataDir);
+    const all = withDefaults(options);
+    return new RunningLab(await startLab(all), all.dataDir);
+  }
+
+  /** For a test that begins with `cluster.new`. */
+  static withoutCluster(options: Partial<LabOptions> = {}): RunningLab {
+    const all = withDefaults(options);
+    return new RunningLab(connectable(openLab(all)), all.dataDir);
   }
 
   async close(): Promise<void> {

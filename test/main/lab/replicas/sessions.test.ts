@@ -13,7 +13,7 @@ import { lastingFalsehoods, takeRealStep } from "./real-session.ts";
 const node = "node-1";
 
 async function labWithData(sync?: "off"): Promise<RunningLab> {
-  const lab = await RunningLab.start({ nodes: 1 });
+  const lab = RunningLab.withoutCluster();
   onTestFinished(() => lab.close());
   const replication = { hints: false, antiEntropyInterval: 0 };
   await lab.call("cluster.new", { nodes: 3, preset: "lan", replication, ...(sync && { storage: { sync } }) });

@@ -7,7 +7,7 @@ describe("merkle.compare", () => {
   let running: RunningLab;
   const setup = sharedSetup(
     async () => {
-      running = await RunningLab.start();
+      running = RunningLab.withoutCluster();
       await running.call("cluster.new", {
         nodes: 3,
         preset: "lab",
