@@ -48,6 +48,7 @@ async function run(args: readonly string[]): Promise<Ended> {
     },
     on: events.on.bind(events),
     once: events.once.bind(events),
+    prependListener: events.prependListener.bind(events),
     off: events.off.bind(events),
     // The test stands in for the supervisor.
     connected: true,

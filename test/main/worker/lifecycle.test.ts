@@ -2,6 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { inProcess } from "../../command/in-process.ts";
 import { skipped } from "../../skipped.ts";
 import { eventually, freePort, patient, TestCluster, type TestNode } from "./cluster.ts";
 
@@ -123,8 +124,13 @@ describe("a node refuses to start, with one clear sentence,", () => {
     expect(names()).toEqual(before);
   });
 
+  it("when its id is invalid", async () => {
+    const { code, message } = await refusal(["--node-id=-x"]);
+    expect(code).toBe(2);
+    expect(message).toMatch(/--node-id must be/);
+  });
+
   it.each([
-    [["--node-id=-x"], /--node-id must be/],
     [["--port=99999"], /--port must be a whole number from 0 to 65535/],
     [["--preset=fast"], /--preset must be one of lab, lan, classroom/],
     [["--w=4"], /--r and --w must not be larger than --n/],
@@ -145,9 +151,10 @@ describe("a node refuses to start, with one clear sentence,", () => {
     ],
     [["--host=0.0.0.0"], /needs a secret of its own/],
     [["--virtual-nodes=0"], /--virtual-nodes must be/],
-  ])("when told %j", async (flags, sentence) => {
-    const { code, message } = await refusal(flags);
-    expect(code).toBe(2);
-    expect(message).toMatch(sentence);
+  ])("when told %j", (flags, sentence) => {
+    const node = ["node", "--node-id=node-1", "--port=0", "--data-dir=refused", "--preset=lab"];
+    const { status, stdout, stderr } = inProcess([...node, ...flags], { cwd: cluster.root });
+    expect({ status, stdout }).toEqual({ status: 2, stdout: "" });
+    expect(stderr).toMatch(sentence);
   });
 });

@@ -1,5 +1,5 @@
 /** `lightcone run` as a person types it: progress, verdict, folder, exit code, Ctrl+C. */
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import {
   existsSync,
@@ -13,6 +13,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
+import { type Ended, inProcess, startedAnew } from "../../../command/in-process.ts";
 import { skipped } from "../../../skipped.ts";
 import { isRunning } from "../../lab/running-lab.ts";
 import { childrenOf, workersOf } from "../../scenario/workers.ts";
@@ -33,14 +34,13 @@ function scenario(name: string, rest: string): string {
   return file;
 }
 
-function run(...args: string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [start, "run", ...args], {
-    encoding: "utf8",
-    env,
-  });
+function runWith(lightcone: typeof inProcess, args: readonly string[]): Ended {
+  const ended = lightcone(["run", ...args], { env });
   expect(folders()).toEqual([]);
-  return { status, stdout, stderr };
+  return ended;
 }
+const run = (...args: string[]) => runWith(startedAnew, args);
+const refused = (...args: string[]) => runWith(inProcess, args);
 
 it("holds: 0, with each step on the way, each expectation at the end, and the run's folder", () => {
   const put = "{ do: { put: { node: A, key: k, value: v } } }";
@@ -91,7 +91,7 @@ it("a condition that never comes true: 2, and why", () => {
 
 it("an unusable file: 2, in one sentence with its name", () => {
   const file = scenario("unusable", "steps: [{ do: { kil: A } }]");
-  const { status, stdout, stderr } = run(file, "--out", join(dir, "unusable"));
+  const { status, stdout, stderr } = refused(file, "--out", join(dir, "unusable"));
   expect({ status, stdout }).toEqual({ status: 2, stdout: "" });
   expect(stderr).toMatch(/^\S*unusable\.yaml:3: .*\n$/);
   expect(existsSync(join(dir, "unusable"))).toBe(false);
@@ -101,13 +101,13 @@ it.each([
   [["--seed", "many"], /whole number/],
   [["--frobnicate"], /unknown option/],
 ])("refuses %j with 2", (args, sentence) => {
-  const { status, stderr } = run(scenario("refused", ""), ...args);
+  const { status, stderr } = refused(scenario("refused", ""), ...args);
   expect(status).toBe(2);
   expect(stderr).toMatch(sentence);
 });
 
 it("a folder that holds something else is not touched", () => {
-  const { status, stderr } = run(scenario("elsewhere", ""), "--out", dir);
+  const { status, stderr } = refused(scenario("elsewhere", ""), "--out", dir);
   expect(status).toBe(2);
   expect(stderr).toMatch(/holds something other than a run/);
 });

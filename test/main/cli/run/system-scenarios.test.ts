@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { it } from "vitest";
+import { inProcess } from "../../../command/in-process.ts";
 import { load, systemFolders } from "../system-folder.ts";
 
 const folderWith = systemFolders();
@@ -75,16 +76,6 @@ it.skipIf(!canBeAlone).concurrent(
   },
 );
 
-it.concurrent.for([
-  ["run a.yaml", /all your rights:\n.*tiny\.yaml\n.*puppet\.mjs.*\n.*puppet-driver\.mjs\n.*--allow-code/],
-  ["simulate a.yaml --allow-code", /cannot be simulated: play the scenario with "lightcone run"/],
-] as const)("%s starts nothing", async ([words, sentence], { expect }) => {
-  const { cli, has } = folderWith(load);
-  const { code, stderr } = await cli(words);
-  expect(stderr).toMatch(sentence);
-  expect([code, has("run-a-1"), has("hunt-a")]).toEqual([2, false, false]);
-});
-
 it.concurrent("a hunt keeps its first failure", async ({ expect }) => {
   const { cli, has, read } = folderWith(load);
   const { code, stdout } = await cli("hunt a.yaml --allow-code --jobs 1 --minimise 0 --junit report.xml");
@@ -110,4 +101,14 @@ it.skipIf(process.platform === "win32").concurrent("Ctrl+C leaves nothing of a r
   expect(stdout).toContain("The run was cancelled.");
   expect([code, left()]).toEqual([2, []]);
   expect(() => process.kill(Number(/pid (\d+)/.exec(read("run-a-1/nodes/A.log"))![1]), 0)).toThrow("ESRCH");
+});
+
+it.for([
+  ["run a.yaml", /all your rights:\n.*tiny\.yaml\n.*puppet\.mjs.*\n.*puppet-driver\.mjs\n.*--allow-code/],
+  ["simulate a.yaml --allow-code", /cannot be simulated: play the scenario with "lightcone run"/],
+] as const)("%s starts nothing", ([words, sentence], { expect }) => {
+  const { cwd, has } = folderWith(load);
+  const { status, stderr } = inProcess(words.split(" "), { cwd });
+  expect(stderr).toMatch(sentence);
+  expect([status, has("run-a-1"), has("hunt-a")]).toEqual([2, false, false]);
 });

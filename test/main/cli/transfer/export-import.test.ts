@@ -13,6 +13,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, describe, expect, it } from "vitest";
+import { inProcess } from "../../../command/in-process.ts";
 import { cliEntry } from "../../../entries.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-export-"));
@@ -22,33 +23,34 @@ copyFileSync(
 );
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
-const lightcone = (words: string, cwd = dir) =>
+function lightcone(words: string, cwd = dir) {
+  const { status, stdout, stderr } = inProcess(words.split(" "), { cwd });
+  return { code: status, stdout, stderr };
+}
+
+const withSmallHeap = (words: string) =>
   new Promise<{ code: unknown; stdout: string; stderr: string }>((resolve) => {
     // With little memory, the limits of an import are reached soon.
     const args = ["--max-old-space-size=128", "--max-semi-space-size=4", cliEntry, ...words.split(" ")];
-    execFile(process.execPath, args, { cwd }, (error, stdout, stderr) =>
+    execFile(process.execPath, args, { cwd: dir }, (error, stdout, stderr) =>
       resolve({ code: error?.code ?? 0, stdout, stderr }),
     );
   });
 const refusal = (words: string) => ({ code: 2, stdout: "", stderr: expect.stringContaining(words) });
 
-describe.concurrent("lightcone", () => {
-  it("says what to do with a scenario that is imported", async () => {
+describe("lightcone", () => {
+  it("says what to do with a scenario that is imported", () => {
     writeFileSync(join(dir, "mine.yaml"), "name: mine\ncluster: { nodes: 1 }\n");
-    expect(await lightcone("import mine.yaml --data-dir lab")).toEqual(
-      refusal("play it with lightcone simulate"),
-    );
+    expect(lightcone("import mine.yaml --data-dir lab")).toEqual(refusal("play it with lightcone simulate"));
   });
 
   it("takes a trace for a request, and does not present a guess as a fact", async () => {
     const samples = ["one-request-then-idle.otlp.json", "answer-outlasts-call.otlp.json"];
     for (const name of samples)
       copyFileSync(join(import.meta.dirname, "../../../samples", name), join(dir, name));
-    await Promise.all(samples.map((name, index) => lightcone(`import ${name} --output ${index}.lightcone`)));
-    const [trace, why] = await Promise.all([
-      lightcone(`events 0.lightcone --request ${"abc001".padStart(32, "0")}`),
-      lightcone("why 1.lightcone ledger ship"),
-    ]);
+    for (const [index, name] of samples.entries()) lightcone(`import ${name} --output ${index}.lightcone`);
+    const trace = await withSmallHeap(`events 0.lightcone --request ${"abc001".padStart(32, "0")}`);
+    const why = lightcone("why 1.lightcone ledger ship");
     expect(trace.stdout.trim().split("\n")).toHaveLength(6);
     expect(why.stdout).toMatch(
       /^Only if the import has guessed right[^]*answer from bank to shop is a guess/m,
@@ -58,7 +60,7 @@ describe.concurrent("lightcone", () => {
   it("stops a regular expression that never ends, and says where", async () => {
     writeFileSync(join(dir, "slow.log"), `a {"a":1} One\n${"a".repeat(80)}!\n`);
     expect(
-      await lightcone(
+      await withSmallHeap(
         String.raw`import slow.log --output no --pattern (?<host>(a+)+)\s(?<clock>{.*})(?<event>.*)\n`,
       ),
     ).toEqual(refusal("slow.log, line 2, column 1: the regular expression takes too long"));
@@ -67,30 +69,29 @@ describe.concurrent("lightcone", () => {
   it("imports the beginning of an archive that unpacks to gigabytes", async () => {
     const blanks = Array.from<Buffer>({ length: 8_000 }).fill(gzipSync(" ".repeat(2 ** 20)));
     writeFileSync(join(dir, "big.gz"), Buffer.concat([gzipSync('{"node":"a","name":"x"}\n'), ...blanks]));
-    const { stdout, stderr } = await lightcone("import big.gz --data-dir lab");
+    const { stdout, stderr } = await withSmallHeap("import big.gz --data-dir lab");
     expect(stderr).toContain("big.gz, line 2, column 1: the input is too large for the memory");
     expect(stdout).toMatch(/^big\.gz: 1 event, in lab/);
-    expect((await lightcone("sessions --data-dir lab")).stdout).toContain("big.gz");
+    expect((await withSmallHeap("sessions --data-dir lab")).stdout).toContain("big.gz");
   });
 
-  it("takes the format from the name of the output, and replaces a file only when it is told to and has succeeded", async () => {
-    // The commands of the other tests have their temporary files in `dir` meanwhile.
+  it("takes the format from the name of the output, and replaces a file only when it is told to and has succeeded", () => {
     const cwd = mkdtempSync(join(dir, "own-"));
-    await lightcone("import ../commit.log --output commit.lightcone", cwd);
+    lightcone("import ../commit.log --output commit.lightcone", cwd);
     writeFileSync(join(cwd, "out.puml"), "mine");
     const words = "export commit.lightcone --output";
-    expect(await lightcone(`${words} out.puml`, cwd)).toEqual(refusal("replace it with --force"));
-    expect(await lightcone(`${words} out.puml --force --key none`, cwd)).toEqual(
+    expect(lightcone(`${words} out.puml`, cwd)).toEqual(refusal("replace it with --force"));
+    expect(lightcone(`${words} out.puml --force --key none`, cwd)).toEqual(
       refusal("No event of this session fits"),
     );
     expect(readFileSync(join(cwd, "out.puml"), "utf8")).toBe("mine");
-    expect(await lightcone(`${words} commit.lightcone --force`, cwd)).toEqual(refusal("is the input"));
-    await lightcone(`${words} out.puml --force`, cwd);
+    expect(lightcone(`${words} commit.lightcone --force`, cwd)).toEqual(refusal("is the input"));
+    lightcone(`${words} out.puml --force`, cwd);
     expect(readFileSync(join(cwd, "out.puml"), "utf8")).toContain("rnote over n0 : Commit in Zürich");
     expect(readdirSync(cwd).filter((name) => name.startsWith("."))).toEqual([]);
   });
 
-  it("leaves a page after a violation and names it; the next sound run removes it", async () => {
+  it("leaves a page after a violation and names it; the next sound run removes it", () => {
     const simulate = (count: number) => {
       writeFileSync(
         join(dir, "s.yaml"),
@@ -98,11 +99,11 @@ describe.concurrent("lightcone", () => {
       );
       return lightcone("simulate s.yaml --out run --json");
     };
-    const { page } = JSON.parse((await simulate(1)).stdout) as { page: string };
+    const { page } = JSON.parse(simulate(1).stdout) as { page: string };
     expect(page).toBe(join("run", "violation.html"));
-    expect(await lightcone(`import ${page} --data-dir other`)).toMatchObject({ code: 0 });
-    expect((await lightcone("why run")).stdout).toMatch(/^Why did the run fail\?\nIt is not true that /);
-    expect(await simulate(2)).toMatchObject({ code: 0, stderr: "" });
+    expect(lightcone(`import ${page} --data-dir other`)).toMatchObject({ code: 0 });
+    expect(lightcone("why run").stdout).toMatch(/^Why did the run fail\?\nIt is not true that /);
+    expect(simulate(2)).toMatchObject({ code: 0, stderr: "" });
     expect(existsSync(join(dir, page))).toBe(false);
   });
 });
