@@ -6,7 +6,7 @@
  */
 import { existsSync, globSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { basename, join, resolve } from "node:path";
 import { json } from "node:stream/consumers";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
@@ -15,6 +15,7 @@ import { stringify } from "yaml";
 import { manifestOf } from "../read/release.ts";
 import {
   commonCommands,
+  type Files,
   type Inputs,
   type Outcome,
   readOwnInputs,
@@ -58,6 +59,16 @@ async function run(line: string): Promise<Outcome> {
   }
 }
 
+const knownOutcomes = new Map<string, Outcome>();
+
+/** Releases share most inputs. A command runs again only if a file that it names has another text. */
+async function runOnce(line: string, files: Files): Promise<Outcome> {
+  const key = JSON.stringify([line, line.split(" ").map((word) => files[basename(word)])]);
+  const outcome = knownOutcomes.get(key) ?? (await run(line));
+  knownOutcomes.set(key, outcome);
+  return outcome;
+}
+
 async function runAll({ files, commands }: Inputs): Promise<Record<string, Outcome>> {
   const folder = mkdtempSync(join(tmpdir(), "lightcone-verdicts-"));
   try {
@@ -66,7 +77,7 @@ async function runAll({ files, commands }: Inputs): Promise<Record<string, Outco
     // Under `npm run`, typed paths are relative to this variable.
     process.env["INIT_CWD"] = folder;
     const outcomes: Record<string, Outcome> = {};
-    for (const line of commands) outcomes[line] = await run(line);
+    for (const line of commands) outcomes[line] = await runOnce(line, files);
     return outcomes;
   } finally {
     process.chdir(root);
