@@ -44,6 +44,12 @@ export function violatedSeeds(text: string, from: number, to: number): number[] 
   return all.filter((seed) => verdictOf(text, seed).verdict === "violated");
 }
 
+/** The lowest violated seed from 1 to `to`. Later seeds are not run. */
+export function firstViolatedSeed(text: string, to: number): number {
+  for (let seed = 1; seed <= to; seed++) if (verdictOf(text, seed).verdict === "violated") return seed;
+  throw new Error(`No seed up to ${to} is violated.`);
+}
+
 interface LedgerLines {
   readonly batches: readonly FinishedBatch[];
   readonly failures: readonly FoundFailure[];

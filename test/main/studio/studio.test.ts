@@ -13,7 +13,7 @@ import { scenarioHash } from "../../../main/hunt/ledger-file.ts";
 import { Ledger } from "../../../main/hunt/ledger.ts";
 import { huntWorkerEntry, workerEntry } from "../../entries.ts";
 import { eventually, isRunning, RunningLab } from "../lab/running-lab.ts";
-import { sometimes, violatedSeeds } from "../hunt/sometimes.ts";
+import { firstViolatedSeed, sometimes } from "../hunt/sometimes.ts";
 import { workersOf } from "../scenario/workers.ts";
 import { temporaryVariable } from "../lab/temporary.ts";
 
@@ -219,24 +219,24 @@ describe("a hunt in a lab", () => {
 
   it("opens shards without writing there, and plays a failure that was not minimised", async () => {
     const folder = join(lab.dataDir, "elsewhere");
-    const [seed] = violatedSeeds(sometimes, 1, 30);
+    const seed = firstViolatedSeed(sometimes, 30);
     const hunt = { scenario: scenarioHash(sometimes), name: "sometimes", version: "test", from: 1, to: 30 };
     const origin = { file: "gone.yaml", text: sometimes };
     const ledger = new Ledger(join(folder, "one"), { ...hunt, shard: { index: 1, of: 1 } }, false, origin);
-    ledger.failure({ seed: seed!, verdict: "violated", expectation: 1, words: "w", found: "f" });
+    ledger.failure({ seed, verdict: "violated", expectation: 1, words: "w", found: "f" });
     ledger.close();
     await lab.call("hunt.open", { path: folder });
     const { opened, failures } = await hunting();
     expect(failures).toMatchObject([{ seed, minimised: null, group: { count: 1 } }]);
     expect(opened).toMatchObject({ gaps: [{ missing: 30, seeds: "1..30" }] });
     expect(readdirSync(folder)).toEqual(["one"]);
-    await lab.call("scenario.start", { scenario: opened!.scenario!, world: "simulated", seed: seed! });
+    await lab.call("scenario.start", { scenario: opened!.scenario!, world: "simulated", seed });
     await eventually(async () => expect((await lab.state()).studio.run?.verdict?.verdict).toBe("violated"));
   });
 
   it("finds the first failure, makes it small and opens it", async () => {
     const state = await hunted("sometimes", 1_000, true);
-    const [first] = violatedSeeds(sometimes, 1, 60);
+    const first = firstViolatedSeed(sometimes, 60);
     expect(state).toMatchObject({ scenario: "sometimes", status: "over", error: null });
     const [failure] = state.failures;
     expect(failure).toMatchObject({ seed: first, words: "no put stays unanswered" });
