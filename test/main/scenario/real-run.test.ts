@@ -197,7 +197,7 @@ describe("acts", () => {
   it("an act that cannot be done ends the run with its sentence", async () => {
     const { verdict } = await play(`
       name: Wrong
-      cluster: { nodes: [A, B] }
+      cluster: { nodes: [A] }
       steps: [{ do: { resume: A } }]
     `);
     expect(verdict).toMatchObject({ verdict: "unknown", broken: expect.stringMatching(/A is not paused/) });
@@ -332,7 +332,7 @@ describe("the end of a run", () => {
   it("a condition that never comes true: unknown, with what was waited for", async () => {
     const { verdict } = await play(`
       name: Never
-      cluster: { nodes: [A, B] }
+      cluster: { nodes: [A] }
       steps: [{ when: { event: { name: unicorn } }, within: 300ms, do: { kill: A } }]
     `);
     expect(verdict).toMatchObject({ verdict: "unknown", broken: expect.stringMatching(/unicorn/) });

@@ -179,7 +179,7 @@ describe.skipIf(skipped(process.platform === "win32", "the paths are those of PO
     );
 
     it("another lab's", async () => {
-      const first = new LabCommand();
+      const first = new LabCommand(temporaryDir(), ["--nodes", "1"]);
       await first.running();
       const { code, stderr } = await refusal(new LabCommand(first.dataDir));
       expect(code).toBe(1);
@@ -225,9 +225,9 @@ describe.skipIf(skipped(process.platform === "win32", "the paths are those of PO
 
 describe("lightcone lab where a lab runs already", () => {
   it("gives its address, for whoever has closed the page", async () => {
-    const first = new LabCommand();
+    const first = new LabCommand(temporaryDir(), ["--nodes", "1"]);
     await first.running();
-    const args = [start, "lab", "--no-open", "--data-dir", first.dataDir];
+    const args = [cliEntry, "lab", "--no-open", "--data-dir", first.dataDir];
     const { status, stdout } = spawnSync(process.execPath, args, { encoding: "utf8" });
     expect(status).toBe(0);
     expect(stdout.trimEnd().split("\n").at(-1)).toBe(first.stdout.trimEnd().split("\n").at(-1));
@@ -285,7 +285,7 @@ describe("the load and the cleanup of lightcone lab", () => {
     "are off and on for a person, and both off in a script's new cluster",
     async () => {
       const { DISPLAY: _x, WAYLAND_DISPLAY: _wayland, ...env } = process.env;
-      const lab = new LabCommand(temporaryDir(), ["--nodes", "1"], [process.execPath, start], env);
+      const lab = new LabCommand(temporaryDir(), ["--nodes", "1"], undefined, env);
       await lab.running();
       expect(loadOf(lab)).toMatchObject({ running: false });
       expect(hasAutoCleanup(lab)).toBe(true);
@@ -348,7 +348,10 @@ describe.skipIf(skipped(process.platform !== "linux", "every other system can op
 
     it("opens the browser without the variable that turns Electron into Node", async () => {
       const { opened, env } = withBrowser();
-      const lab = new LabCommand(temporaryDir(), [], undefined, { ...env, ELECTRON_RUN_AS_NODE: "1" });
+      const lab = new LabCommand(temporaryDir(), ["--nodes", "1"], undefined, {
+        ...env,
+        ELECTRON_RUN_AS_NODE: "1",
+      });
       await eventually(() => expect(opened()).toEqual([lab.stdout.trimEnd().split("\n").at(-1)]));
     });
   },

@@ -1,5 +1,5 @@
 /** Who watches a table is told of each committed change once, in order, from the position it names. */
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { eventually, TestCluster, type TestNode } from "../../../worker/cluster.ts";
 import { Subscriber } from "./subscriber.ts";
 
@@ -109,8 +109,15 @@ it.each([
 );
 
 describe("on one connection", () => {
+  let shared: TestCluster;
+  let node: TestNode;
+  beforeAll(async () => {
+    shared = new TestCluster();
+    node = await shared.start("node-1", settings("sqlite"));
+  });
+  afterAll(() => shared.end());
+
   it("several subscriptions live side by side, each under its name, until it is ended", async () => {
-    const node = await cluster.start("node-1", settings("sqlite"));
     const watcher = await subscriber(node, "");
     watcher.say({ kind: "subscribe", id: "counters", module: "counter", after: "now" });
     watcher.say({
@@ -141,7 +148,6 @@ describe("on one connection", () => {
     [{ kind: "unsubscribe", id: "a" }, "no_such_subscription"],
     [{ kind: "listen" }, "bad_message"],
   ])("%j is refused as %s, and the line stays open", async (message, code) => {
-    const node = await cluster.start("node-1", settings("sqlite"));
     const watcher = await subscriber(node, "");
     watcher.line.send(JSON.stringify(message));
     expect(await watcher.until("error")).toMatchObject({ code });
@@ -150,7 +156,6 @@ describe("on one connection", () => {
   });
 
   it("a query that makes no sense is refused before there is one", async () => {
-    const node = await cluster.start("node-1", settings("sqlite"));
     const watcher = new Subscriber(node.address, "?module=bank&after=soon");
     open.push(watcher);
     await watcher.closed;

@@ -129,8 +129,9 @@ describe("a merge function", () => {
     ["a program that never ends", "for (;;);", "it did not return within 100 ms"],
     ["examples that are none", "export const examples = [1]; export const merge = (a) => a;", "its examples"],
   ])("is not made of %s", async (_, text, words) => {
-    await expect(load(text)).rejects.toThrow(words);
-    await expect(load(text)).rejects.toBeInstanceOf(MergeFileError);
+    const loading = load(text);
+    await expect(loading).rejects.toThrow(words);
+    await expect(loading).rejects.toBeInstanceOf(MergeFileError);
   });
 
   it("is not made of a file that is not there", async () => {
