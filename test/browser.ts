@@ -16,6 +16,7 @@ import {
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
+import { count } from "./budget/work.ts";
 import { skipped } from "./skipped.ts";
 
 /** With the last one, the pages of a context share their process, and with it their compiled code. */
@@ -32,15 +33,28 @@ const noBrowser =
 export const isBrowserMissing = (): boolean =>
   skipped(!canRunPackaged && findInstalled() === null, `the tests of the window. ${noBrowser}`);
 
-export async function launchBrowser(): Promise<Browser> {
+/** A browser of its own. Test files that share their process use ./shared-browser.ts. */
+export async function launchBrowser(moreFlags: readonly string[] = []): Promise<Browser> {
+  count("browser launches");
+  const browser = await launch([...flags, ...moreFlags]);
+  return browser.on("context", (context) =>
+    context.on("page", (page) =>
+      page.on("domcontentloaded", () => count("page loads", Number(!emptyPage.test(page.url())))),
+    ),
+  );
+}
+
+const emptyPage = /^about:|\/nothing$/;
+
+async function launch(args: string[]): Promise<Browser> {
   const installed = findInstalled();
-  if (installed !== null) return chromium.launch({ executablePath: installed, args: flags, timeout });
+  if (installed !== null) return chromium.launch({ executablePath: installed, args, timeout });
   if (!canRunPackaged) throw new Error(noBrowser);
   const folder = await unpackPackaged();
   // The package's own flags switch web security off, which would make half of our tests worthless.
   return chromium.launch({
     executablePath: join(folder, "chromium"),
-    args: flags,
+    args,
     timeout,
     env: {
       ...process.env,

@@ -5,7 +5,7 @@ import type { ProjectConfig } from "vitest/node";
 
 /** Mocks, fake timers, the environment, trusted certificates and electron-builder's signals belong to the whole process. */
 const changesProcess =
-  /\bvi\s*\.(?!fn|wait)|process\.(env\S* \S*= |chdir|exitCode|on)|delete process|globalThis|\b(trust|pack)\(/;
+  /\bvi\s*\.(?!fn|wait)|process\.(env\S* [^\s!=]*= |chdir|exitCode|on)|delete process|globalThis|\b(trust|pack)\(/;
 
 /** The window keeps its state in modules. */
 const changesWindow = /\b(get|set)State\(|fake-lab/;
@@ -14,8 +14,10 @@ function isolationOf(file: string): "sharing" | "window" | "alone" {
   // The product's pure part has no state that one test file could leave to the next.
   if (file.startsWith("test/shared/")) return "sharing";
   const text = readFileSync(join(import.meta.dirname, "..", file), "utf8");
+  // There, the window's modules are in the page.
+  if (file.includes(".browser.")) return changesProcess.test(text) ? "alone" : "sharing";
   if (!changesProcess.test(text) && !changesWindow.test(text)) return "sharing";
-  return file.startsWith("test/renderer/") && !file.includes(".browser.") ? "window" : "alone";
+  return file.startsWith("test/renderer/") ? "window" : "alone";
 }
 
 /**

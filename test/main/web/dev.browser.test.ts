@@ -10,7 +10,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
 import { connectToLab } from "../../../main/web/connect.ts";
 import { announcedLab, isProcess } from "../../../main/web/running.ts";
-import { launchBrowser } from "../../browser.ts";
+import { borrowBrowser } from "../../shared-browser.ts";
 import { liveSign } from "../../renderer/shell/ways.ts";
 
 const root = join(import.meta.dirname, "../../..");
@@ -79,7 +79,7 @@ it("shows edits while the cluster keeps running, and guards the sources like the
   const pids = async () => (await lab.call("lab.state", {})).nodes.map(({ pid }) => pid!);
   const before = await pids();
 
-  await using browser = await launchBrowser();
+  await using browser = await borrowBrowser();
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   page.setDefaultTimeout(120_000);
   const problems: string[] = [];

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { useRealWindow } from "../shell/real-window.ts";
+import { spoilTab } from "../shell/shared-tab.ts";
 import { command, enlarge, goTo, openView } from "../shell/ways.ts";
 
 const real = useRealWindow(3, { hasLessons: false });
@@ -56,6 +57,7 @@ it("states them in the bar, the form, the statistics and the list of recordings"
 it("says how far it lags, on the timeline and above an enlarged view", async () => {
   const { page, running } = real;
   let delayMs = 0;
+  spoilTab();
   await page.routeWebSocket(/./, (socket) =>
     socket.connectToServer().onMessage((message) => void setTimeout(() => socket.send(message), delayMs)),
   );

@@ -1,17 +1,17 @@
 /** The panels in a real browser, on a made-up session, with a connection that records what it is asked. */
-import type { Browser, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { launchBrowser } from "../../browser.ts";
+import { borrowBrowser, type BorrowedBrowser } from "../../shared-browser.ts";
 import type { HarnessWindow } from "./harness.tsx";
 import { serveHarness } from "./serve.ts";
 
 let server: Awaited<ReturnType<typeof serveHarness>>;
-let browser: Browser;
+let browser: BorrowedBrowser;
 let page: Page;
 let faults: string[] = [];
 
 beforeAll(async () => {
-  [server, browser] = await Promise.all([serveHarness(), launchBrowser()]);
+  [server, browser] = await Promise.all([serveHarness(), borrowBrowser()]);
   page = await browser.newPage({ viewport: { width: 900, height: 640 } });
   page.setDefaultTimeout(60_000);
   page.on("pageerror", (error) => faults.push(error.message));

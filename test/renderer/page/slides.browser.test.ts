@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import type { BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { launchBrowser } from "../../browser.ts";
+import { borrowBrowser, type BorrowedBrowser } from "../../shared-browser.ts";
 import { ownAlgorithm, ownLesson, tinyLesson, violatedLesson } from "../../main/transfer/lesson.ts";
 import { brokenLockSession } from "../kinds/algorithm/states/broken-lock.ts";
 import { goOnTo } from "../slides/ways.ts";
@@ -13,7 +13,7 @@ import { inProcess } from "../../command/in-process.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-page-"));
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-let browser: Browser;
+let browser: BorrowedBrowser;
 
 function lightcone(file: string, text: string, command: string, ...words: string[]): void {
   writeFileSync(join(dir, file), text);
@@ -35,7 +35,7 @@ beforeAll(async () => {
   inProcess(["export", "45-etcd-stale-reads", "--output", "etcd.html"], {
     cwd: dir,
   });
-  browser = await launchBrowser();
+  browser = await borrowBrowser();
 });
 afterAll(async () => {
   await browser.close();

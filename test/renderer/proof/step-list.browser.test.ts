@@ -2,20 +2,20 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import axe from "axe-core";
-import type { Browser, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { writeReportFile } from "../../../main/transfer/report-file.ts";
 import type { ProofFigure } from "../../../shared/explain/figure/types.ts";
 import type { StepList } from "../../../shared/explain/steps/types.ts";
 import type { ReportPage } from "../../../shared/report/types.ts";
-import { launchBrowser } from "../../browser.ts";
+import { borrowBrowser, type BorrowedBrowser } from "../../shared-browser.ts";
 import { temporaryDir } from "../../main/lab/temporary.ts";
 import { rendererDir } from "../../main/transfer/recordings.ts";
 import { violationsIn } from "../shell/axe.ts";
 import { generateList, hostile } from "./lists.ts";
 
-let browser: Browser;
-beforeAll(async () => void (browser = await launchBrowser()));
+let browser: BorrowedBrowser;
+beforeAll(async () => void (browser = await borrowBrowser()));
 afterAll(() => browser.close());
 
 function reportOf(list: StepList, figure?: ProofFigure): ReportPage {

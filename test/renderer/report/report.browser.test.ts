@@ -3,15 +3,14 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import axe from "axe-core";
-import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { launchBrowser } from "../../browser.ts";
+import { borrowBrowser, type BorrowedBrowser } from "../../shared-browser.ts";
 import { temporaryDir } from "../../main/lab/temporary.ts";
 import { violationsIn } from "../shell/axe.ts";
 import { inProcess } from "../../command/in-process.ts";
 
-let browser: Browser;
-beforeAll(async () => void (browser = await launchBrowser()));
+let browser: BorrowedBrowser;
+beforeAll(async () => void (browser = await borrowBrowser()));
 afterAll(() => browser.close());
 
 const lightcone = (cwd: string, line: string) => inProcess(line.split(" "), { cwd });

@@ -1,6 +1,6 @@
 /** The whole window in a real browser, over the real host, and over real or simulated nodes. */
 import { join } from "node:path";
-import type { Browser, BrowserContext, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach } from "vitest";
 import type { LabOptions } from "../../../main/lab/lab.ts";
 import { studio } from "../../../main/studio/studio.ts";
@@ -8,10 +8,11 @@ import { startWebHost, type WebHost } from "../../../main/web/host.ts";
 import type { LabService } from "../../../shared/contract/server.ts";
 import type { ViewId } from "../../../renderer/base/view.ts";
 import type { Detail } from "../../../renderer/base/prefs.ts";
-import { launchBrowser } from "../../browser.ts";
+import { borrowBrowser, type BorrowedBrowser } from "../../shared-browser.ts";
 import { huntWorkerEntry, workerEntry } from "../../entries.ts";
 import { RunningLab } from "../../main/lab/running-lab.ts";
 import { RunningSimulatedLab } from "../../main/lab/simulated-lab.ts";
+import { emptyTab, sharedPort, spoilTab } from "./shared-tab.ts";
 import {
   command,
   enlarge,
@@ -43,16 +44,13 @@ export interface LabChoice extends Pick<LabOptions, "storage"> {
 export class RealWindow {
   running!: RunningLab;
   host!: WebHost;
-  browser!: Browser;
+  browser!: BorrowedBrowser;
   page!: Page;
   /** What the browser complained of: a refused style, a failed request, an error nobody caught. */
   readonly complaints: string[] = [];
 
   readonly #nodes: number;
   readonly #choice: LabChoice;
-  #context!: BrowserContext;
-  /** An empty page. It keeps the process alive that has compiled the window's code, which halves the cost of a page. */
-  #keeper!: Page;
 
   constructor(nodes = 3, choice: LabChoice = {}) {
     [this.#nodes, this.#choice] = [nodes, choice];
@@ -81,15 +79,8 @@ export class RealWindow {
   }
 
   async startBrowser(): Promise<void> {
-    await this.serve();
-    this.browser = await launchBrowser();
-    // Without leave a page may copy only in the seconds after a click, which a busy machine lets pass.
-    const permissions = ["clipboard-read", "clipboard-write"];
-    this.#context = await this.browser.newContext({ reducedMotion: "reduce", permissions });
-    // Shorter than a test may take, so that a step that waits in vain names itself.
-    this.#context.setDefaultTimeout(60_000);
-    this.#keeper = await this.#context.newPage();
-    await this.#keeper.goto(new URL("/nothing", this.host.url).href);
+    await this.serve(await sharedPort());
+    this.browser = await borrowBrowser();
   }
 
   /** Each time with another token, as a lab that is started again. It serves whichever lab is `running`. */
@@ -102,26 +93,23 @@ export class RealWindow {
   }
 
   async end(): Promise<void> {
-    await this.browser?.close();
-    await this.host?.close();
-    await this.running?.close();
+    try {
+      if (this.page !== undefined) await emptyTab(this.host.url);
+    } finally {
+      await this.browser?.close();
+      await this.host?.close();
+      await this.running?.close();
+    }
   }
 
   async endLab(): Promise<void> {
-    await this.#closePages();
-    await this.running.close();
-  }
-
-  async #closePages(): Promise<void> {
-    for (const page of this.#context.pages()) if (page !== this.#keeper) await page.close();
+    await emptyTab(this.host.url).finally(() => this.running.close());
   }
 
   /** The page finds nothing that an earlier one has stored. */
   async open(size: Size = { width: 1280, height: 800 }): Promise<void> {
-    await this.#closePages();
-    await this.#keeper.evaluate(() => localStorage.clear());
+    this.page = await emptyTab(this.host.url);
     this.complaints.length = 0;
-    this.page = await this.#context.newPage();
     await this.page.setViewportSize(size);
     this.page.on("console", (message) => {
       if (message.type() === "error" || message.type() === "warning") this.complaints.push(message.text());
@@ -147,13 +135,17 @@ export class RealWindow {
   readonly showDetail = (detail: Detail) => showDetail(this.page, detail);
 }
 
-/** One browser for all tests of a file. Each test has a fresh lab and a fresh page. */
+/** Each test has a fresh lab, and a freshly loaded window in the shared tab. */
 function useWindow(real: RealWindow, startLab: () => Promise<void>, size?: Size): RealWindow {
   beforeAll(() => real.startBrowser());
   afterAll(() => real.end());
   beforeEach(async ({ onTestFinished }) => {
     await startLab();
-    onTestFinished(() => real.endLab());
+    onTestFinished(({ task }) => {
+      // It may have left a key or a button pressed.
+      if (task.result?.state === "fail") spoilTab();
+      return real.endLab();
+    });
     await real.open(size);
   });
   return real;

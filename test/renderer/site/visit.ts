@@ -1,19 +1,19 @@
 /** Visits of the built site in a real browser. A visit fails when the page throws, or when its policy blocks something. */
-import type { Browser, BrowserContextOptions, Frame, Page } from "playwright-core";
+import type { BrowserContextOptions, Frame, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
 import type { ScenarioRunState } from "../../../shared/contract/studio.ts";
-import { launchBrowser } from "../../browser.ts";
+import { borrowBrowser, type BorrowedBrowser } from "../../shared-browser.ts";
 import { eventually } from "../../eventually.ts";
 import { buildSite, type BuiltSite } from "./built-site.ts";
 
 export class Visits {
   site!: BuiltSite;
-  browser!: Browser;
+  browser!: BorrowedBrowser;
 
   /** Must be called at the top of a test file. */
   constructor() {
     beforeAll(async () => {
-      [this.browser, this.site] = await Promise.all([launchBrowser(), buildSite()]);
+      [this.browser, this.site] = await Promise.all([borrowBrowser(), buildSite()]);
     });
     afterAll(async () => {
       await this.browser.close();

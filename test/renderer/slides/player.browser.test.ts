@@ -5,6 +5,7 @@ import type { Page } from "playwright-core";
 import { beforeEach, expect, it } from "vitest";
 import { Axe } from "../shell/axe.ts";
 import { useRealWindow } from "../shell/real-window.ts";
+import { spoilTab } from "../shell/shared-tab.ts";
 import { goOnTo, playLesson, slideIn } from "./ways.ts";
 
 const lessonOf = (number: number, name: string, sent: string) => `
@@ -271,6 +272,7 @@ it("fits an upright phone, where a swipe turns the slide", async () => {
     const { x, width } = (await control.boundingBox())!;
     expect(x + width).toBeLessThanOrEqual(360);
   }
+  spoilTab();
   const device = await page.context().newCDPSession(page);
   await device.send("Emulation.setTouchEmulationEnabled", { enabled: true });
   const swipe = async (from: number, to: number) => {

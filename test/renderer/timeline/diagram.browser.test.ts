@@ -4,11 +4,11 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import react from "@vitejs/plugin-react";
-import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
+import type { BrowserContext, BrowserContextOptions, Page } from "playwright-core";
 import { build, preview, type PreviewServer } from "vite";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { layoutLanes } from "../../../renderer/timeline/lanes/layout.ts";
-import { launchBrowser } from "../../browser.ts";
+import { borrowBrowser, type BorrowedBrowser } from "../../shared-browser.ts";
 import type { Harness } from "./harness.tsx";
 import { TraceBuilder } from "../../shared/trace/events.ts";
 import { type Painted, paintedOn } from "./painted.ts";
@@ -17,7 +17,7 @@ import { noise } from "./synthetic.ts";
 const plot = "canvas[aria-roledescription]";
 const viewport = { width: 1280, height: 800 };
 let server: PreviewServer;
-let browser: Browser;
+let browser: BorrowedBrowser;
 let outDir: string;
 /** Its pages share their compiled code. */
 let context: BrowserContext;
@@ -36,7 +36,7 @@ beforeAll(async () => {
     build: { outDir },
     preview: { host: "127.0.0.1", port: 0, open: false },
   });
-  browser = await launchBrowser();
+  browser = await borrowBrowser();
   context = await browser.newContext({ viewport });
   // An open page keeps their process alive.
   await (await context.newPage()).goto(`${server.resolvedUrls!.local[0]!}harness.html?session=empty`);

@@ -4,13 +4,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, it, onTestFinished } from "vitest";
-import { launchBrowser } from "../../../browser.ts";
+import { borrowBrowser } from "../../../shared-browser.ts";
 import { outlineRow } from "../../shell/ways.ts";
 import { pictureOf } from "../../timeline/story/by-hand.ts";
 import { lostValueFile } from "./lost-value.ts";
 
 it("opens at the proof, shows a step in the timeline, and leads to the whole run and back", async () => {
-  const [dir, browser] = [mkdtempSync(join(tmpdir(), "proof-")), await launchBrowser()];
+  const [dir, browser] = [mkdtempSync(join(tmpdir(), "proof-")), await borrowBrowser()];
   onTestFinished(async () => {
     await browser.close();
     rmSync(dir, { recursive: true });
