@@ -10,6 +10,7 @@ import type { ShippedSystem } from "../../../shared/kinds/system/kind.ts";
 import { explanationLines } from "../../../shared/report/explanation-lines.ts";
 import type { RunVerdict } from "../../../shared/scenario/run.types.ts";
 import { proofIn } from "../../../shared/scenario/verdict-events.ts";
+import { count } from "../../budget/work.ts";
 import { cliEntry } from "../../entries.ts";
 import { missingAtEnd } from "../../shared/report/ten-lines.ts";
 import { firedFileIn } from "./fired.ts";
@@ -43,21 +44,36 @@ export interface Outcome {
   readonly refuted: readonly string[];
 }
 
+interface Places {
+  <T>(job: () => Promise<T>): Promise<T>;
+  running: number;
+}
+
 /** Runs at most so many jobs at once. The others wait in their order. */
-function places(count: number) {
+function places(limit: () => number): Places {
   const waiting: (() => void)[] = [];
-  let jobs = 0;
-  return async <T>(job: () => Promise<T>): Promise<T> => {
-    if (++jobs > count) await new Promise<void>((begin) => waiting.push(begin));
-    return job().finally(() => {
-      jobs--;
-      waiting.shift()?.();
-    });
+  const admit = (): void => {
+    for (; waiting.length > 0 && take.running < limit(); take.running++) waiting.shift()!();
   };
+  async function take<T>(job: () => Promise<T>): Promise<T> {
+    await new Promise<void>((begin) => {
+      waiting.push(begin);
+      admit();
+    });
+    return job().finally(() => {
+      take.running--;
+      admit();
+    });
+  }
+  take.running = 0;
+  return take;
 }
 
 /** Runs mostly wait, so this many fit on two cores. With more, requests come near their timeouts. */
-export const placesOf = { program: places(4), server: places(2) };
+export const placesOf = {
+  program: places(() => 4),
+  server: places((): number => (placesOf.program.running === 0 ? 3 : 2)),
+};
 
 /** Linux shares the processor among sessions, and each node has its own. Labs in one session would starve. */
 const detached = process.platform === "linux";
@@ -75,6 +91,7 @@ export const play = ({ kind, input }: Case, cwd: string, seed = 1): Promise<Outc
   placesOf[kind](() => run(input, cwd, seed));
 
 async function run(input: Case["input"], cwd: string, seed: number): Promise<Outcome> {
+  count("live cases");
   if ("scenario" in input) writeFileSync(join(cwd, "scenario.yaml"), JSON.stringify(input.scenario, null, 2));
   const common = ["--seed", String(seed), "--out", "run"];
   const words =
