@@ -1,19 +1,27 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { configDefaults, defineConfig } from "vitest/config";
+import { BudgetReporter } from "./test/budget/reporter.ts";
 import { builtWithoutElectron, loadedByNode } from "./test/loaded-by-node.ts";
 import { projectsOf } from "./test/projects.ts";
 import { ShortReporter } from "./test/reporter.ts";
-import { filesOf } from "./test/suites.ts";
+import { filesOf, ownFilesOf } from "./test/suites.ts";
 
 /** Simulations make many short-lived objects. With more room for them, they take about a twelfth less time. */
 const execArgv = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
 
+/** `.ci/run` sets this. `quick` then runs all cases of its sweeps, and `sweeps` does not repeat them. */
+const isWhole = process.env["SWEEPS"] === "whole";
+
 export default defineConfig({
   test: {
     globalSetup: ["test/setup.ts"],
-    reporters: [new ShortReporter(), ...configDefaults.reporters.filter((name) => name === "github-actions")],
-    setupFiles: ["test/fixed-seed.ts"],
+    reporters: [
+      new BudgetReporter(),
+      new ShortReporter(),
+      ...configDefaults.reporters.filter((name) => name === "github-actions"),
+    ],
+    setupFiles: ["test/fixed-seed.ts", "test/budget/setup.ts"],
     // Every process and thread that a test starts uses the bytecode of the earlier ones, whatever its TMPDIR is.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), "node-compile-cache") },
     server: { deps: { external: [loadedByNode, builtWithoutElectron] } },
@@ -23,12 +31,17 @@ export default defineConfig({
     maxWorkers: "100%",
     expect: { poll: { timeout: 60_000 } },
     projects: [
-      ...projectsOf("quick", filesOf("quick"), { execArgv, env: { SWEEPS: "sample" } }),
-      ...projectsOf("sweeps", filesOf("sweeps"), { execArgv }),
+      ...projectsOf("quick", filesOf("quick"), { execArgv, env: { SWEEPS: isWhole ? "whole" : "sample" } }),
+      // `.ci/run` gives these the lowest priority, so they may wait long for a core.
+      ...projectsOf("sweeps", (isWhole ? ownFilesOf : filesOf)("sweeps"), {
+        execArgv,
+        testTimeout: 1_800_000,
+        hookTimeout: 1_800_000,
+      }),
       // Tests of processes often wait, so two cores have room for a third file.
       ...projectsOf("shipped", filesOf("shipped"), { maxWorkers: 3, sequence: { groupOrder: 1 } }),
       ...projectsOf("real", filesOf("real"), { maxWorkers: 3, sequence: { groupOrder: 1 } }),
-      ...projectsOf("browser", filesOf("browser")),
+      ...projectsOf("browser", filesOf("browser"), { maxWorkers: 3, sequence: { groupOrder: 1 } }),
       { extends: true, test: { name: "systems", include: filesOf("systems"), sequence: { groupOrder: 2 } } },
     ],
   },

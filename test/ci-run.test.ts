@@ -8,13 +8,14 @@ import { shellWord } from "../main/files/path.ts";
 import manifest from "../package.json" with { type: "json" };
 
 const root = join(import.meta.dirname, "..");
+const vitest = `node ${shellWord(join(root, "main/node.mjs"))} vitest run --configLoader native`;
 
 /** Each script that is not given passes. */
 function projectWith(scripts: Record<string, string>, files: Record<string, string> = {}) {
   const folder = mkdtempSync(join(tmpdir(), "lightcone ci-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   cpSync(join(root, ".ci/run"), join(folder, ".ci/run"));
-  mkdirSync(join(folder, "node_modules"));
+  for (const name of ["node_modules", "test/budget"]) mkdirSync(join(folder, name), { recursive: true });
   const passing = Object.fromEntries(Object.keys(manifest.scripts).map((name) => [name, `echo ran ${name}`]));
   for (const [name, text] of Object.entries({
     "package.json": JSON.stringify({ scripts: { ...passing, ...scripts } }),
@@ -27,7 +28,7 @@ function projectWith(scripts: Record<string, string>, files: Record<string, stri
     writeFileSync(join(folder, name), text, { mode: 0o755 });
 
   const run = (command: string) => {
-    const env = { ...process.env, CI_LIMIT_SECONDS: "150" };
+    const env = { ...process.env, CI_LIMIT_SECONDS: "150", NODE_OPTIONS: "" };
     const { status, stdout } = spawnSync("bash", ["-c", `${command} 2>&1`], {
       cwd: folder,
       env,
@@ -47,10 +48,10 @@ describe.skipIf(process.platform === "win32")(".ci/run", () => {
       types: "exit 2",
       "test:broken": "test stores =",
     });
-    const { status, output, summary } = run(".ci/run");
+    const { status, output, summary } = run(".ci/run full");
     expect(status).toBe(1);
     expect(output.match(/(?<=^ran ).*/gm)?.join(" ")).toBe(
-      "prepare lint dead-code test test:sweeps test:shipped test:systems test:browser smoke browser test:real",
+      "prepare test lint dead-code test:shipped test:browser smoke browser test:real test:sweeps test:systems",
     );
     expect(summary).toContain("passed   stores");
     expect(commandsIn(summary)).toEqual([
@@ -59,6 +60,38 @@ describe.skipIf(process.platform === "win32")(".ci/run", () => {
       "npm run -s test:broken -- cores",
     ]);
     expect(run(".ci/run sweeps").status).toBe(0);
+  });
+
+  it("runs no mutants in the gate, the sweeps beside other stages, and nothing beside the systems", () => {
+    const { run } = projectWith({
+      "test:broken": "exit 1",
+      "test:real": "touch real",
+      "test:sweeps": "until [ -e real ]; do sleep 0.1; done; sleep 1; touch sweeps",
+      "test:systems": "test -e sweeps",
+    });
+    expect(run(".ci/run")).toMatchObject({ status: 0 });
+  });
+
+  it("fails a stage whose tests do over a tenth more work than its budget, also in their children", () => {
+    const from = (file: string) => JSON.stringify(join(root, "test/budget", file));
+    const { run } = projectWith(
+      { "test:sweeps": vitest, "test:real": vitest },
+      {
+        "test/budget/budget.json": JSON.stringify({
+          sweeps: { "node starts": 1, "other starts": 1, "page loads": 100 },
+          real: { "other starts": null, "page loads": 99 },
+        }),
+        "vitest.config.mjs": `import { BudgetReporter } from ${from("reporter.ts")};
+          export default { test: { globals: true, setupFiles: [${from("setup.ts")}], reporters: [new BudgetReporter()] } };`,
+        "lab.cjs": `if (process.argv.length === 2) require("child_process").fork(__filename, ["--node-id=a"]);`,
+        "dear.test.js": `import { execFileSync } from "node:child_process"; import { count } from ${from("work.ts")};
+          it("passes", () => { count("page loads", 110); execFileSync(process.execPath, ["lab.cjs"]); });`,
+      },
+    );
+    const { output, summary } = run(".ci/run sweeps real");
+    expect(output).toMatch(/1 +1 +110 {2}dear\.test\.js/);
+    expect(summary).toMatch(/passed {3}sweeps\n.*FAILED {3}real/);
+    expect(summary).toContain("over its budget: 1 node starts instead of 0, 110 page loads instead of 99.");
   });
 
   it("runs no stage after a failed installation", () => {
@@ -84,7 +117,7 @@ describe.skipIf(process.platform === "win32")(".ci/run", () => {
   it("lists failed tests, hooks and files, and unhandled errors, each with a command that repeats only it", () => {
     const title = 'it\'s "$HOME" (a|b) `x` \\ [é]!\n*';
     const { run } = projectWith(
-      { "test:sweeps": `node ${shellWord(join(root, "main/node.mjs"))} vitest run --configLoader native` },
+      { "test:sweeps": vitest },
       {
         "vitest.config.mjs": `import { ShortReporter } from ${JSON.stringify(join(root, "test/reporter.ts"))};
           export default { test: { globals: true, maxWorkers: 1, reporters: [new ShortReporter()] } };`,

@@ -6,7 +6,7 @@ const root = join(import.meta.dirname, "..");
 
 /** A file belongs to the first suite with a pattern that matches it. */
 const patterns = {
-  /** Many minutes each. They run every night. */
+  /** Many minutes each. They run before a release, and in the nightly workflow. */
   long: ["test/**/*.long.test.ts"],
   /** Each view of the window in a browser. */
   browser: ["test/**/*.browser.test.ts"],
@@ -18,6 +18,7 @@ const patterns = {
     "test/assets/{scenarios,slides}.test.ts",
     "test/promises/promises.test.ts",
     "test/broken/systems/recorded.test.ts",
+    "test/broken/sound.test.ts",
   ],
   /** `npm test`: the pure code, the stores' contracts, one real run of each kind of node, and the README's live lab. */
   quick: [
@@ -40,7 +41,7 @@ export type Suite = keyof typeof patterns;
 export const testFiles = (pattern: string | readonly string[] = "test/**/*.test.ts"): string[] =>
   globSync(pattern, { cwd: root }).map((file) => file.replaceAll("\\", "/"));
 
-function ownFilesOf(suite: Suite): string[] {
+export function ownFilesOf(suite: Suite): string[] {
   const names = Object.keys(patterns) as Suite[];
   const taken = new Set(testFiles(names.slice(0, names.indexOf(suite)).flatMap((name) => patterns[name])));
   return testFiles(patterns[suite]).filter((file) => !taken.has(file));

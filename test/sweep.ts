@@ -2,7 +2,8 @@
  * Sweeps: tests that repeat one check over many seeds or examples. `npm test` runs a sample of each, and
  * `npm run test:sweeps` runs all cases, as every other way to run a test does.
  *
- * A test file that imports this module is in both suites (./suites.ts). A helper must not import it.
+ * A test file that imports this module is in both suites (./suites.ts). A helper must not import it. `.ci/run` runs it
+ * only once, with all cases, by `SWEEPS=whole npm test`.
  */
 
 const isSample = process.env["SWEEPS"] === "sample";

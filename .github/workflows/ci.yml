@@ -43,12 +43,12 @@ jobs:
           name: smoke-${{ runner.os }}
           path: out/smoke
 
-  # The stages of .ci/run.
+  # The stages of `.ci/run full`.
   linux:
     strategy:
       fail-fast: false
       matrix:
-        stage: [check, quick, sweeps, cores, shipped, stores, systems, browser, real]
+        stage: [check, quick, shipped, sweeps, browser, real, systems, cores, stores]
     name: ${{ matrix.stage }} (Linux)
     runs-on: ubuntu-24.04
     timeout-minutes: 55

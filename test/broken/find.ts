@@ -1,10 +1,7 @@
 /** Finds each broken core and store once, by the failure that it is meant to cause. Each function prints what it finds. */
 import { availableParallelism } from "node:os";
-import { parseScenario } from "../../shared/scenario/parse.ts";
-import { huntsRarePaths } from "../../shared/scenario/rare-paths.ts";
-import { simulate } from "../../shared/simulation/simulate.ts";
 import type { BrokenCore } from "./cores/types.ts";
-import { huntCore, scenarioOf } from "./hunt-core.ts";
+import { huntCore, soundVerdict } from "./hunt-core.ts";
 import { StoreRunner } from "./run-store.ts";
 import type { BrokenStore } from "./stores/types.ts";
 
@@ -44,17 +41,10 @@ async function findCore(core: BrokenCore): Promise<string> {
     (await huntCore(core, { from: seed, to: seed })) ?? (await huntCore(core, { from: 1, to: within }));
   if (finding === null) throw new Error(`None of ${within} seeds of ${scenario} breaks ${String(breaks)}.`);
   const { failure } = finding;
-  if (!holdsWhenSound(core, failure.seed))
+  if (soundVerdict(core, failure.seed).verdict !== "holds")
     throw new Error(`Seed ${failure.seed} of ${scenario} fails on the sound core too.`);
   const advice = failure.seed === seed ? "" : ` (record "seed: ${failure.seed}" to find it sooner)`;
   return `${scenario}, seed ${failure.seed}${advice}: ${failure.found}`;
-}
-
-function holdsWhenSound(core: BrokenCore, seed: number): boolean {
-  const { text, file } = scenarioOf(core);
-  const scenario = parseScenario(text, file);
-  const options = { scenario, seed, version: "sound", buggify: huntsRarePaths(scenario), hasher: null };
-  return simulate({ ...options, keepEvents: "judged" }).verdict.verdict === "holds";
 }
 
 async function findStore({ edits, foundBy, breaks }: BrokenStore, runner: StoreRunner): Promise<string> {

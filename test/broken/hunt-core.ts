@@ -7,6 +7,10 @@ import { hunt, type HuntOptions } from "../../main/hunt/hunt.ts";
 import type { FoundFailure, MinimisedFailure } from "../../main/hunt/ledger-file.ts";
 import { readExplanation } from "../../main/scenario/run-explanation.ts";
 import type { Explanation } from "../../shared/explain/explanation.ts";
+import { parseScenario } from "../../shared/scenario/parse.ts";
+import { huntsRarePaths } from "../../shared/scenario/rare-paths.ts";
+import type { RunVerdict } from "../../shared/scenario/run.types.ts";
+import { simulate } from "../../shared/simulation/simulate.ts";
 import type { BrokenCore } from "./cores/types.ts";
 import { root } from "./edit.ts";
 
@@ -39,6 +43,14 @@ export function scenarioOf({ name, scenario, breaks }: Wanted): { file: string; 
   if (count !== 1)
     throw new Error(`${name}: ${count} expectations of ${scenario} have "${breaks}", not one.`);
   return { file, text: document.toString() };
+}
+
+/** The verdict of the same run on the correct core. */
+export function soundVerdict(core: Wanted, seed: number): RunVerdict {
+  const { text, file } = scenarioOf(core);
+  const scenario = parseScenario(text, file);
+  const options = { scenario, seed, version: "sound", buggify: huntsRarePaths(scenario), hasher: null };
+  return simulate({ ...options, keepEvents: "judged" }).verdict;
 }
 
 /** The lowest of these seeds that fails as `breaks` says; null when none does. */

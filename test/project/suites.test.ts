@@ -1,17 +1,20 @@
 /** No test is forgotten: CI runs each suite, and the suites have all files. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { parse } from "yaml";
 import manifest from "../../package.json" with { type: "json" };
-import config from "../../vitest.config.ts";
 import longConfig from "../long.config.ts";
-import { filesOf, testFiles } from "../suites.ts";
+import { testFiles } from "../suites.ts";
 
 const scripts: Record<string, string> = manifest.scripts;
 const read = (file: string) => readFileSync(join(import.meta.dirname, "..", "..", file), "utf8");
 const ci = read(".ci/run");
-const stages = /^stages=\((.*)\)$/m.exec(ci)![1]!.split(" ");
+const listIn = (name: string) => new RegExp(`^${name}=\\((.*)\\)$`, "m").exec(ci)![1]!.split(" ");
+const gate = listIn("gate");
+
+vi.stubEnv("SWEEPS", /^export SWEEPS=(\w+)$/m.exec(ci)![1]);
+const { default: config } = await import("../../vitest.config.ts");
 
 interface Project {
   readonly test: { readonly name: string; readonly include: readonly string[] };
@@ -29,10 +32,11 @@ function filesOfStage(stage: string): string[] {
 
 const isLong = (file: string) => file.endsWith(".long.test.ts");
 
-it("the stages of .ci/run have each test file, but for the long ones; only sweeps run twice", () => {
-  const sampled = new Set(filesOf("sweeps")).intersection(new Set(filesOf("quick")));
-  expect(stages.flatMap(filesOfStage).sort()).toEqual(
-    [...testFiles().filter((file) => !isLong(file)), ...sampled].sort(),
+it("the gate runs each test file once, but for the long ones", () => {
+  expect(gate.flatMap(filesOfStage).sort()).toEqual(
+    testFiles()
+      .filter((file) => !isLong(file))
+      .sort(),
   );
 });
 
@@ -43,7 +47,7 @@ it("the stage check has each part of npm run check", () => {
 const { jobs } = parse(read(".github/workflows/ci.yml"));
 
 it("the workflow of each push has a job for each stage", () => {
-  expect(jobs.linux.strategy.matrix.stage).toEqual(stages);
+  expect(jobs.linux.strategy.matrix.stage).toEqual([...gate, ...listIn("mutants")]);
 });
 
 it("the site waits only for Linux, and a release for every system", () => {
