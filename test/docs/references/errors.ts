@@ -42,8 +42,15 @@ const subscriptionErrors: Record<(PublisherMessage & { kind: "error" })["code"],
 };
 
 const nodeRows = Object.entries(statuses)
-  .toSorted(([, one], [, other]) => one - other)
-  .map(([name, status]) => `| ${status} | ${code(name)} | ${requireComment(nodeComments, name)} |`);
+  .map(([name, status]) => ({ name, status, meaning: requireComment(nodeComments, name) }))
+  // The built-in modules use this code too, and a module's refusal has its own status.
+  .concat({
+    name: "too_large",
+    status: statusOf.refused,
+    meaning: "A transaction reads too much data, or a counter or account would overflow.",
+  })
+  .toSorted((one, other) => one.status - other.status)
+  .map(({ name, status, meaning }) => `| ${status} | ${code(name)} | ${meaning} |`);
 const subscriptionRows = Object.entries(subscriptionErrors).map(
   ([name, meaning]) => `| ${code(name)} | ${meaning} |`,
 );
