@@ -7,6 +7,7 @@
  * source.
  */
 import { askingStores } from "./stores/asking.ts";
+import { bodyStores } from "./stores/bodies.ts";
 import { clockStores } from "./stores/clocks.ts";
 import { diskStores } from "./stores/disk.ts";
 import { ringStores } from "./stores/rings.ts";
@@ -33,4 +34,5 @@ export const brokenStores: readonly BrokenStore[] = [
   ...droppingStores,
   ...ringStores,
   ...runtimeStores,
+  ...bodyStores,
 ];

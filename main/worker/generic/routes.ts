@@ -11,6 +11,7 @@ import { nodeTime } from "../node-time.ts";
 import { readJson } from "../http/body.ts";
 import { errorBody, type ErrorCode, HttpError, sendJson, statusOf, type Target } from "../http/http.ts";
 import { bodyBytesMax, checkValue, dataPath, keyIn, operationOf, clientIn } from "../http/keys.ts";
+import { anyShapeLimits } from "../limits/json.ts";
 import type { Api, Routes } from "../http/router.ts";
 
 export function genericApi(
@@ -81,7 +82,7 @@ function httpCodeOf(code: string): ErrorCode {
 /** Throws HttpError. */
 async function readRequest(kind: NodeKind, request: IncomingMessage): Promise<Tagged> {
   const expected = `The body must be a request as a JSON object, with its name in "kind".`;
-  const body = await readJson(request, bodyBytesMax, expected);
+  const body = await readJson(request, bodyBytesMax, expected, anyShapeLimits);
   if (typeof body !== "object" || body === null) throw new HttpError("bad_input", expected);
   const shape = parseBySchema(
     z.object({ request: kind.requests }),
@@ -115,6 +116,8 @@ async function readKeyRequest({ path, query }: Target, request: IncomingMessage)
   const expected =
     op === "put" ? `The body must be exactly like {"value": "text"}.` : "The body must be empty.";
   const body = (await readJson(request, bodyBytesMax, expected)) ?? {};
+  // `Object.keys` would make a string for each element.
+  if (Array.isArray(body) && body.length > 0) throw new HttpError("bad_input", expected);
   if (typeof body !== "object" || Object.keys(body).join() !== (op === "put" ? "value" : ""))
     throw new HttpError("bad_input", expected);
   return { ...asked, ...("value" in body && { value: checkValue(body.value) }) };

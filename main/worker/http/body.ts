@@ -9,8 +9,10 @@ import { isAscii } from "node:buffer";
 import type { IncomingMessage } from "node:http";
 import { gunzipSync } from "node:zlib";
 import { parseJson } from "../../../shared/text/json.ts";
+import type { JsonLimits } from "../../../shared/text/json-size.ts";
 import { decodeText, TextError } from "../../files/text.ts";
 import { HttpError, type RequestHead } from "./http.ts";
+import { jsonProblem } from "../limits/json.ts";
 import { uploads } from "../limits/uploads.ts";
 
 /**
@@ -47,20 +49,29 @@ export async function readJson(
   request: IncomingMessage,
   bytesMax: number,
   expected: string,
+  limits?: JsonLimits,
 ): Promise<unknown> {
   const isPacked = isGzip(request);
   const sent = await readBytes(request, bytesMax);
   const bytes = isPacked && sent.length > 0 ? unpack(sent, bytesMax) : sent;
   const refusal = uploads.reserve(request, bytes.length);
   if (refusal !== null) throw refusal;
-  return decodeJson(request, bytes, expected);
+  return decodeJson(request, bytes, expected, limits);
 }
 
 /** Like `readJson`, for a body that has arrived and is not packed. */
-export function decodeJson(request: RequestHead, bytes: Buffer, expected: string): unknown {
+export function decodeJson(
+  request: RequestHead,
+  bytes: Buffer,
+  expected: string,
+  limits?: JsonLimits,
+): unknown {
   if (bytes.length === 0) return undefined;
   const text = textOf(request, bytes);
   if (text.trim() === "") return undefined;
+  const problem = jsonProblem(text, limits);
+  // Not 413: a malformed body gets the same code whether or not the heap is large enough to parse it.
+  if (problem !== null) throw new HttpError("bad_input", `The body ${problem}. ${expected}`);
   const json = parseJson(text);
   if (json === undefined) throw new HttpError("bad_input", expected);
   return json;

@@ -11,6 +11,7 @@ import { isContext } from "../../../../shared/clock/dotted.ts";
 import type { VectorClock } from "../../../../shared/clock/vector-clock.ts";
 import type { Mutable } from "../../../../shared/mutable.ts";
 import type { Expected } from "../../../../shared/kinds/store/replication/types.ts";
+import { isFields } from "../../../../shared/text/json.ts";
 import { readJson } from "../../../worker/http/body.ts";
 import { parseQuery } from "./data-query.ts";
 import { HttpError, type RequestHead, shortened, type Target } from "../../../worker/http/http.ts";
@@ -165,8 +166,9 @@ function parseBody(body: unknown, op: "put" | "delete"): Body {
 }
 
 function checkExpected(expected: unknown): Expected {
-  const [only, ...others] = Object.entries(expected ?? {});
-  const [name, given] = others.length === 0 && only !== undefined ? only : [];
+  // The entries of a long string or array would fill the heap.
+  const fields = isFields(expected) ? expected : {};
+  const [name, given] = Object.keys(fields).length === 1 ? Object.entries(fields)[0]! : [];
   if (name === "value") return { value: given === null ? null : checkValue(given) };
   if (name === "version" && Number.isSafeInteger(given) && (given as number) >= 0)
     return { version: given as number };

@@ -16,6 +16,7 @@ import { isSession } from "../../../../shared/kinds/store/replication/session.ts
 import type { Session } from "../../../../shared/kinds/store/replication/types.ts";
 import { parseJson } from "../../../../shared/text/json.ts";
 import { HttpError } from "../../../worker/http/http.ts";
+import { jsonProblem } from "../../../worker/limits/json.ts";
 
 const version = 1;
 /** The seal has 96 bits of the hash. Because the rest is missing, nobody can continue the hash to extend the text. */
@@ -69,6 +70,7 @@ export class Tokens {
     const dot = text.lastIndexOf(".");
     const encoded = dot === -1 ? text : text.slice(0, dot);
     const json = Buffer.from(encoded, "base64url").toString("utf8");
+    if (jsonProblem(json) !== null) throw damaged(kind);
     const written = parseJson(json) as Readonly<Record<string, unknown>> | null | undefined;
     if (written?.["v"] !== version || !Object.hasOwn(written, kind)) throw damaged(kind);
     if (written["cluster"] !== this.#cluster) {

@@ -4,6 +4,7 @@
  */
 import { hash } from "node:crypto";
 import { z } from "zod";
+import { untilFirstError } from "../../../../../shared/text/list-schema.ts";
 import { snapshotIdPattern, type SnapshotSummary } from "../../../../../shared/contract/snapshots.ts";
 import { isNodeId, type NodeId } from "../../../../../shared/ids.ts";
 import type { ConflictStrategy } from "../../../../../shared/kinds/store/replication/settings.ts";
@@ -26,9 +27,9 @@ const manifestSchema = z.object({
     z.string(),
     z.custom<ConflictStrategy>((given) => typeof given === "string"),
   ),
-  groups: z.array(z.object({ from: z.string(), index: count, node })),
-  parts: z.array(partSchema).min(1),
-  absent: z.array(node),
+  groups: untilFirstError(z.array(z.object({ from: z.string(), index: count, node }))),
+  parts: untilFirstError(z.array(partSchema).min(1)),
+  absent: untilFirstError(z.array(node)),
   sha256: z.string(),
 });
 
