@@ -13,12 +13,20 @@ import { truncated } from "../../../shared/text/phrases.ts";
 import type { Disk } from "../disk/disk.ts";
 import { readWhole } from "../disk/whole-file.ts";
 import { saltFound } from "./reading.ts";
-import { lengthAt, ordinalAt, positionAt, RecordReader, type SharedFields, typeAt } from "./record-read.ts";
-import { recordType } from "./record.ts";
+import {
+  lengthAt,
+  ordinalAt,
+  positionAt,
+  RecordReader,
+  seedAt,
+  type SharedFields,
+  typeAt,
+} from "./record-read.ts";
+import { recordType, saltOf } from "./record.ts";
 import { checkHead } from "./segment-files.ts";
 import { headBytes } from "./segment-head.ts";
 import { recordsIn, rowsAfter } from "./sqlite-rows.ts";
-import { hasLogTables, logTable, prepareLog } from "./sqlite-tables.ts";
+import { hasLogTables, type LogStatements, logTable, prepareLog } from "./sqlite-tables.ts";
 import { headOf } from "./sqlite-scan.ts";
 import { Walk } from "./walk.ts";
 
@@ -37,7 +45,8 @@ export interface RecordPage {
 /** Reads a row while it is whole: a view has only its beginning. */
 export type MeaningOf = (mutation: Mutation) => RecordMeaning;
 
-const rowLettersMax = 2_000;
+/** A longer row is truncated, unless the reader asks for another length. */
+export const rowLettersMax = 2_000;
 /** How far before the requested place reading begins. */
 const runUpBytes = 128 * 1024;
 
@@ -69,12 +78,13 @@ export function* segmentRecords(
   file: string,
   after: RecordPlace | null = null,
   meaningOf?: MeaningOf,
+  { lettersMax = rowLettersMax }: { readonly lettersMax?: number } = {},
 ): Generator<RecordView> {
   const bytes = readWhole(disk, path);
   const head = checkHead(bytes, path, null, null);
   const salt = head?.salt ?? saltFound(bytes) ?? 0;
   const start = startBefore(bytes, salt, after?.offset ?? 0);
-  const views = new Views(file, meaningOf);
+  const views = new Views(file, meaningOf, lettersMax);
   if (head === null && start === headBytes)
     yield views.damaged(0, headBytes, 0, "The head of the file is damaged.");
   const walk = new Walk(bytes, salt, start, start === headBytes && head !== null ? head.first - 1 : 0);
@@ -101,16 +111,24 @@ function startBefore(bytes: Buffer, salt: number, offset: number): number {
   return headBytes;
 }
 
-/** Records of a log in SQLite after a place, whose offset is a position. Throws LogError. */
+/**
+ * Records of a log in SQLite after a place, whose offset is a position. `prefix` selects a log that was set aside.
+ * Throws LogError.
+ */
 export function* tableRecords(
   database: Database.Database,
   after: RecordPlace | null = null,
   meaningOf?: MeaningOf,
+  {
+    lettersMax = rowLettersMax,
+    prefix = "",
+  }: { readonly lettersMax?: number; readonly prefix?: string } = {},
 ): Generator<RecordView> {
-  if (!hasLogTables(database)) return;
-  const salt = headOf(database, null)?.salt ?? 0;
-  const views = new Views(logTable, meaningOf);
-  for (const row of rowsAfter(prepareLog(database), (after?.offset ?? 0) - 1)) {
+  if (!hasLogTables(database, prefix)) return;
+  const statements = prepareLog(database, prefix);
+  const salt = headOf(database, null, prefix)?.salt ?? saltInRows(statements);
+  const views = new Views(logTable, meaningOf, lettersMax);
+  for (const row of rowsAfter(statements, (after?.offset ?? 0) - 1)) {
     const { position, records } = row;
     if (recordsIn(row, salt) === 0) {
       const view = views.damaged(position, records.length, position, "Not what was written.");
@@ -126,13 +144,24 @@ export function* tableRecords(
   }
 }
 
+/** Finds the salt of a table whose head is damaged, from its first whole record. */
+function saltInRows(statements: LogStatements): number {
+  for (const { records } of rowsAfter(statements, 0)) {
+    const seed = seedAt(records, 0, records.length);
+    if (seed !== null) return saltOf(seed, 0);
+  }
+  return 0;
+}
+
 /** Turns the records that a walk has found into views. */
 class Views {
   readonly #file: string;
   readonly #reader = new RecordReader();
   readonly #meaningOf: MeaningOf | undefined;
+  readonly #lettersMax: number;
 
-  constructor(file: string, meaningOf: MeaningOf | undefined) {
+  constructor(file: string, meaningOf: MeaningOf | undefined, lettersMax: number) {
+    this.#lettersMax = lettersMax;
     this.#meaningOf = meaningOf;
     this.#file = file;
   }
@@ -147,7 +176,7 @@ class Views {
   }
 
   damaged(offset: number, bytes: number, position: number, problem: string): RecordView {
-    return { ...empty, file: this.#file, offset, bytes, position, type: "damaged", problem };
+    return { ...emptyRecord, file: this.#file, offset, bytes, position, type: "damaged", problem };
   }
 
   #word(bytes: Buffer, at: number): RecordView {
@@ -162,25 +191,16 @@ class Views {
     const place = { ...this.#place(bytes, at), clock, at: time };
     if (typeAt(bytes, at) === recordType.empty) return place;
     const mutation = this.#reader.mutation(bytes, at);
-    const { module, table, key, row, from } = mutation;
-    const text = row === undefined ? "" : JSON.stringify(row);
     return {
       ...place,
-      module,
-      table,
-      key,
-      row: truncated(text, rowLettersMax),
-      origin: from?.origin ?? null,
-      replicas: [...(from?.replicas ?? [])],
-      term: from?.term ?? 0,
-      index: from?.index ?? 0,
+      ...mutationFields(mutation, this.#lettersMax),
       ...(this.#meaningOf && { meaning: this.#meaningOf(mutation) }),
     };
   }
 
   #place(bytes: Buffer, at: number): RecordView {
     return {
-      ...empty,
+      ...emptyRecord,
       file: this.#file,
       offset: at,
       bytes: lengthAt(bytes, at),
@@ -191,7 +211,26 @@ class Views {
   }
 }
 
-const empty: RecordView = {
+type MutationFields = Pick<
+  RecordView,
+  "module" | "table" | "key" | "row" | "origin" | "replicas" | "term" | "index"
+>;
+
+export const mutationFields = (
+  { module, table, key, row, from }: Mutation,
+  lettersMax: number,
+): MutationFields => ({
+  module,
+  table,
+  key,
+  row: row === undefined ? "" : truncated(JSON.stringify(row), lettersMax),
+  origin: from?.origin ?? null,
+  replicas: [...(from?.replicas ?? [])],
+  term: from?.term ?? 0,
+  index: from?.index ?? 0,
+});
+
+export const emptyRecord: RecordView = {
   file: "",
   offset: 0,
   bytes: 0,

@@ -26,24 +26,25 @@ interface TableHead {
 }
 
 /** Returns null when the head is damaged. Throws LogError "foreign" or "newer_format". */
-export function headOf(database: Database.Database, owner: LogOwner | null): TableHead | null {
-  const row = readable(() => prepareLog(database).head.get());
+export function headOf(database: Database.Database, owner: LogOwner | null, prefix = ""): TableHead | null {
+  const row = readable(() => prepareLog(database, prefix).head.get());
   if (row === undefined || row === unreadable) return null;
-  const head = checkHead(row.head, `The table ${logTable} in ${database.name}`, 0, owner);
+  const head = checkHead(row.head, `The table ${prefix}${logTable} in ${database.name}`, 0, owner);
   return head === null ? null : { owner: head.owner, salt: head.salt, first: row.first };
 }
 
 /**
  * `owner` null accepts any owner, `after` null reads everything. `reached`: the log was durable up to there once,
- * according to its witness (../reached-file). Throws LogError.
+ * according to its witness (../reached-file). `prefix` selects a log that was set aside. Throws LogError.
  */
 export function scanTables(
   database: Database.Database,
   owner: LogOwner | null,
   after: Position | null,
   reached: Position = 0,
+  prefix = "",
 ): LogScan {
-  return finished(scanTableSteps(database, owner, after, reached));
+  return finished(scanTableSteps(database, owner, after, reached, prefix));
 }
 
 /** Scans like `scanTables`, with a pause after each sound row. */
@@ -52,14 +53,15 @@ export function* scanTableSteps(
   owner: LogOwner | null,
   after: Position | null,
   reached: Position,
+  prefix = "",
 ): Generator<unknown, LogScan> {
   try {
-    if (database.inTransaction) return yield* soundRowsIn(database, owner, after, reached);
+    if (database.inTransaction) return yield* soundRowsIn(database, owner, after, reached, prefix);
     // Reads one state of the database, whatever its node does in the meantime. It is not committed, because that fails
     // once a damaged page was met.
     database.exec("BEGIN");
     try {
-      return yield* soundRowsIn(database, owner, after, reached);
+      return yield* soundRowsIn(database, owner, after, reached, prefix);
     } finally {
       if (database.open) database.exec("ROLLBACK");
     }
@@ -104,16 +106,17 @@ function* soundRowsIn(
   owner: LogOwner | null,
   asked: Position | null,
   reached: Position,
+  prefix = "",
 ): Generator<LogRow, LogScan> {
-  if (!hasLogTables(database)) {
+  if (!hasLogTables(database, prefix)) {
     const from = asked ?? 0;
     return { ...nothing(from), damage: reached > from ? [rowsGone(logTable, from, reached)] : [] };
   }
-  const head = headOf(database, owner);
+  const head = headOf(database, owner, prefix);
   if (head === null) return { ...nothing(asked ?? 0), damage: [lostHead(asked ?? 0)] };
   const { salt, first } = head;
   const after = asked ?? first - 1;
-  const statements = prepareLog(database);
+  const statements = prepareLog(database, prefix);
   const read = yield* checkRows(statements, salt, first, after);
   const damage: FoundDamage[] = [...read.damage];
   if (first > after + 1) damage.unshift(missingStart(logTable, first, after));

@@ -32,40 +32,54 @@ export interface LogHeadRow {
 
 export type LogStatements = ReturnType<typeof prepareLog>;
 
-export function prepareLog(database: Database.Database) {
+/** `prefix` selects a log that was set aside: one of `setAsidePrefixes`. */
+export function prepareLog(database: Database.Database, prefix = "") {
+  const [log, versions, head] = [prefix + logTable, prefix + versionsTable, prefix + headTable];
   return {
     insert: database.prepare<[Position, Uint8Array], never>(
-      `INSERT INTO ${logTable} (position, records) VALUES (?, ?)`,
+      `INSERT INTO ${log} (position, records) VALUES (?, ?)`,
     ),
     page: database.prepare<[Position, number], LogRow>(
-      `SELECT position, records FROM ${logTable} WHERE position > ? ORDER BY position LIMIT ?`,
+      `SELECT position, records FROM ${log} WHERE position > ? ORDER BY position LIMIT ?`,
     ),
     /** Finds a row without looking at the rows before it, which may be damaged. */
     from: database.prepare<[Position], LogRow>(
-      `SELECT position, records FROM ${logTable} WHERE position >= ? ORDER BY position LIMIT 1`,
+      `SELECT position, records FROM ${log} WHERE position >= ? ORDER BY position LIMIT 1`,
     ),
-    last: database.prepare<[], { last: Position | null }>(`SELECT max(position) AS last FROM ${logTable}`),
-    bytes: database.prepare<[], { bytes: number }>(`SELECT total(length(records)) AS bytes FROM ${logTable}`),
+    last: database.prepare<[], { last: Position | null }>(`SELECT max(position) AS last FROM ${log}`),
+    bytes: database.prepare<[], { bytes: number }>(`SELECT total(length(records)) AS bytes FROM ${log}`),
     bytesBefore: database.prepare<[Position], { bytes: number }>(
-      `SELECT total(length(records)) AS bytes FROM ${logTable} WHERE position < ?`,
+      `SELECT total(length(records)) AS bytes FROM ${log} WHERE position < ?`,
     ),
-    drop: database.prepare<[Position], never>(`DELETE FROM ${logTable} WHERE position < ?`),
+    drop: database.prepare<[Position], never>(`DELETE FROM ${log} WHERE position < ?`),
     versions: database.prepare<[], { after: Position; records: Buffer }>(
-      `SELECT after, records FROM ${versionsTable} ORDER BY after`,
+      `SELECT after, records FROM ${versions} ORDER BY after`,
     ),
     setVersions: database.prepare<[Position, Uint8Array], never>(
-      `INSERT OR REPLACE INTO ${versionsTable} (after, records) VALUES (?, ?)`,
+      `INSERT OR REPLACE INTO ${versions} (after, records) VALUES (?, ?)`,
     ),
     /** Drops all versions except the one that still applies to the first remaining transaction. */
     dropVersions: database.prepare<[Position], never>(
-      `DELETE FROM ${versionsTable} WHERE after < (SELECT max(after) FROM ${versionsTable} WHERE after < ?)`,
+      `DELETE FROM ${versions} WHERE after < (SELECT max(after) FROM ${versions} WHERE after < ?)`,
     ),
-    head: database.prepare<[], LogHeadRow>(`SELECT head, first FROM ${headTable}`),
-    setFirst: database.prepare<[Position], never>(`UPDATE ${headTable} SET first = ?`),
+    head: database.prepare<[], LogHeadRow>(`SELECT head, first FROM ${head}`),
+    setFirst: database.prepare<[Position], never>(`UPDATE ${head} SET first = ?`),
   };
 }
 
-export const hasLogTables = (database: Database.Database): boolean => hasTable(database, headTable);
+export const hasLogTables = (database: Database.Database, prefix = ""): boolean =>
+  hasTable(database, prefix + headTable);
+
+const setAsidePrefix = new RegExp(String.raw`^set_aside_\d{8}T\d{6}Z_(\d+_)?(?=${logTable}$)`);
+
+/** The prefix of the table names of each log that was set aside, such as `set_aside_20260302T090000Z_`. */
+export function setAsidePrefixes(database: Database.Database): string[] {
+  const tables = database.prepare<[], string>("SELECT name FROM sqlite_schema WHERE type = 'table'");
+  return tables
+    .pluck()
+    .all()
+    .flatMap((name) => setAsidePrefix.exec(name)?.[0] ?? []);
+}
 
 /** Makes the tables of a log that begins after this position. */
 export function makeLogTables(

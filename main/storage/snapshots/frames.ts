@@ -28,7 +28,7 @@ import type { SnapshotHead } from "./snapshot-store.ts";
 
 export const snapshotFormatVersion = 1;
 const magic = Buffer.from("LCSNAP\r\n", "latin1");
-const prefixBytes = 16;
+export const prefixBytes = 16;
 const frameHeadBytes = 20;
 const checksumBytes = 4;
 const footBodyBytes = 24;
@@ -234,8 +234,7 @@ export function* readRows(read: ReadBytes, size: number, head: DecodedHead): Gen
       return;
     }
     if (frame.kind !== kinds.rows) throw damaged(start, "a record of an unknown kind");
-    const { body, plainBytes } = frame;
-    const list = unpackRows(plainBytes > 0 ? decompress(body, plainBytes, plainBytes) : body);
+    const list = rowsIn(frame.body, frame.plainBytes);
     if (list.length !== frame.rows) throw damaged(start, `a record of ${frame.rows} rows has ${list.length}`);
     rows += list.length;
     frames += 1;
@@ -264,6 +263,43 @@ function readFrame(read: ReadBytes, at: number, crc: number): Frame {
     end: at + frameHeadBytes + length + checksumBytes,
   };
 }
+
+export interface IntactFrame {
+  readonly start: number;
+  readonly end: number;
+  readonly rows: readonly Mutation[];
+  readonly isFoot: boolean;
+}
+
+/**
+ * Searches any part of a snapshot for frames whose body fits its checksum, also after damage. The chain of checksums is
+ * not followed, so a frame may be left over from another snapshot: a person may read these rows, but a node must not.
+ */
+export function* intactFrames(bytes: Buffer): Generator<IntactFrame> {
+  for (let at = 0; at + frameHeadBytes <= bytes.length;) {
+    const frame = intactFrameAt(bytes, at);
+    if (frame !== null) yield frame;
+    at = frame?.end ?? at + 1;
+  }
+}
+
+function intactFrameAt(bytes: Buffer, start: number): IntactFrame | null {
+  const kind = bytes.readUInt32LE(start);
+  if (kind !== kinds.head && kind !== kinds.rows && kind !== kinds.foot) return null;
+  const end = start + frameHeadBytes + bytes.readUInt32LE(start + 4) + checksumBytes;
+  if (end > bytes.length) return null;
+  const body = bytes.subarray(start + frameHeadBytes, end - checksumBytes);
+  if (crc32(body, bytes.readUInt32LE(start + 16)) !== bytes.readUInt32LE(end - checksumBytes)) return null;
+  if (kind !== kinds.rows) return { start, end, rows: [], isFoot: kind === kinds.foot };
+  try {
+    return { start, end, rows: rowsIn(body, bytes.readUInt32LE(start + 12)), isFoot: false };
+  } catch {
+    return null; // The length before compression is damaged.
+  }
+}
+
+const rowsIn = (body: Buffer, plainBytes: number): Mutation[] =>
+  unpackRows(plainBytes > 0 ? decompress(body, plainBytes, plainBytes) : body);
 
 const damaged = (offset: number, message: string) => new FrameError("damaged", offset, message);
 

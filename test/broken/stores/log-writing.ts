@@ -219,7 +219,7 @@ export const logWritingStores: readonly BrokenStore[] = [
     edits: [
       log(
         "sqlite-tables",
-        "WHERE after < (SELECT max(after) FROM ${versionsTable} WHERE after < ?)",
+        "WHERE after < (SELECT max(after) FROM ${versions} WHERE after < ?)",
         "WHERE after < ?",
       ),
     ],
