@@ -343,6 +343,10 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
           about: "Print the records of one key",
           line: "lightcone inspect data/node-1 --module=kv --table=keys --key=cart --records",
         },
+        {
+          about: "Print the keys that a recovery or a restore has set aside",
+          line: "lightcone inspect data/node-1 --set-aside --module=kv --records --json",
+        },
       ],
       load: async () => (await import("./storage/inspect.ts")).inspectCommand,
     },

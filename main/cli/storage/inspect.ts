@@ -2,24 +2,31 @@
 import { Command } from "commander";
 import { setImmediate } from "node:timers/promises";
 import type { RecordView } from "../../../shared/contract/storage.ts";
+import { messageOf, truncated } from "../../../shared/text/phrases.ts";
+import { rowLettersMax } from "../../storage/log/inspect.ts";
 import { refusing } from "../refuse.ts";
-import { isInRange, isWanted, LogCounter, type LogFilter } from "./log-summary.ts";
-import { openLog, type ReadableLog } from "./open-log.ts";
+import { isInRange, isWanted, type LogFilter } from "./log-summary.ts";
+import { openLog } from "./open-log.ts";
+import { hasSetAside, isSetAsideFolder, liesInSetAside, setAsideSources } from "./set-aside.ts";
+import { openWithSnapshots, type ReportUnreadable } from "./set-aside-source.ts";
+import { type Source, sourceOfLog, stride, summaryOf } from "./source.ts";
 import { Output } from "../../terminal/output.ts";
 import { tell } from "../../terminal/print.ts";
 import { type Inspected, summaryLines } from "./summary-lines.ts";
-import { targetAt } from "./target.ts";
+import { targetAt, TargetError } from "./target.ts";
 import { wholeNumber } from "../typed-values.ts";
 
 interface InspectFlags extends LogFilter {
   readonly limit?: number;
   readonly json?: boolean;
   readonly records?: boolean;
+  readonly setAside?: boolean;
 }
 
 export function inspectCommand(): Command {
   return new Command("inspect")
     .argument("<log>", "a data directory, its log, one segment, or node.db")
+    .option("--set-aside", "read all data that was set aside, oldest first")
     .option("--module <name>", "only this module")
     .option("--table <name>", "only this table")
     .option("--key <key>", "only this key")
@@ -30,53 +37,87 @@ export function inspectCommand(): Command {
     .option("--json", "print JSON: one object, or with --records one a line")
     .addHelpText("after", helpText)
     .action(
-      refusing(async (path: string, flags: InspectFlags) => {
-        const log = await openLog(targetAt(path));
-        try {
-          await (flags.records ? printRecords(log, flags) : printSummary(log, flags));
-        } finally {
-          log.close();
-        }
-      }),
+      refusing((path: string, flags: InspectFlags) =>
+        flags.setAside || isSetAsideFolder(path) ? inspectSetAside(path, flags) : inspectOne(path, flags),
+      ),
     );
 }
 
 const helpText = `
 A record is one change of one row. Transactions are numbered from 1; all records of one have its number.
+Long rows are truncated, except with --json. Set-aside data includes the rows that only its snapshots hold.
 Damage is shown where it lies; lightcone validate says what it means and ends with 1 when there is any.`;
 
-/** Number of transactions read between two turns of the event loop. */
-const stride = 10_000;
-
-async function printSummary({ path, owner, scan }: ReadableLog, flags: InspectFlags): Promise<void> {
-  const counter = new LogCounter();
+async function inspectOne(path: string, flags: InspectFlags): Promise<void> {
+  const target = targetAt(path);
+  const source = liesInSetAside(path)
+    ? await openWithSnapshots(target, reporter(new Set()))
+    : sourceOfLog(await openLog(target));
   const output = new Output();
-  let read = 0;
-  for (const committed of scan.sound()) {
-    counter.add(committed, flags);
-    if (++read % stride === 0) await setImmediate();
+  try {
+    if (flags.records) {
+      if ((await printRecords(source, flags, output, 0)) === 0) tell(noRecord);
+      return;
+    }
+    const summary = await summaryOf(source, flags);
+    if (flags.json) return await output.json(summary);
+    for (const line of summaryLines(summary)) await output.line(line);
+    if (hasSetAside(target, source.log?.database))
+      await output.line("Some data was set aside here. Add --set-aside to read it.");
+  } finally {
+    source.close();
   }
-  const { segments, damage } = scan;
-  const { node = null, cluster = null } = owner ?? {};
-  const inspected: Inspected = { path, node, cluster, ...counter.summary, segments, damage };
-  if (flags.json) await output.json(inspected);
-  else for (const line of summaryLines(inspected)) await output.line(line);
 }
 
-async function printRecords(log: ReadableLog, flags: InspectFlags): Promise<void> {
-  const { limit = Number.POSITIVE_INFINITY } = flags;
+async function inspectSetAside(path: string, flags: InspectFlags): Promise<void> {
   const output = new Output();
+  const items: Inspected[] = [];
+  const unreadable = new Set<string>();
+  let [read, printed] = [0, 0];
+  for await (const source of setAsideSources(path, reporter(unreadable))) {
+    read += 1;
+    if (flags.records) printed = await printRecords(source, flags, output, printed);
+    else items.push(await summaryOf(source, flags));
+    if (printed === flags.limit || !output.isOpen) break;
+  }
+  if (read === 0 && unreadable.size > 0) throw new TargetError(`No set-aside data in ${path} can be read.`);
+  if (read === 0)
+    tell(
+      `No log or snapshot is set aside in ${path}. To read the current log, name the data directory without --set-aside.`,
+    );
+  else if (flags.records && printed === 0) tell(noRecord);
+  if (flags.records) return;
+  if (flags.json) return output.json({ path, items });
+  for (const line of items.flatMap((item) => ["", ...summaryLines(item)]).slice(1)) await output.line(line);
+}
+
+const noRecord = "There is no such record.";
+
+/** Names each unreadable part once on stderr, and adds it to `told`. */
+const reporter =
+  (told: Set<string>): ReportUnreadable =>
+  (name, error) => {
+    if (!told.has(name)) tell(`Cannot read ${name}: ${messageOf(error)}`);
+    told.add(name);
+  };
+
+/** Returns the number of records printed so far, including those `before` this source. */
+async function printRecords(
+  source: Source,
+  flags: InspectFlags,
+  output: Output,
+  before: number,
+): Promise<number> {
   let read = 0;
-  let printed = 0;
-  for (const record of log.records()) {
+  let printed = before;
+  for (const record of source.records()) {
     if (++read % stride === 0) await setImmediate();
     if (!isInRange(record, flags) || !isWanted(record, flags)) continue;
-    if (printed >= limit || !output.isOpen) return;
     if (flags.json) await output.json(record);
-    else await output.line(recordLine(record));
-    printed += 1;
+    else await output.line(recordLine({ ...record, row: truncated(record.row, rowLettersMax) }));
+    if (++printed === flags.limit || !output.isOpen) break;
   }
-  if (printed === 0) tell("There is no such record.");
+  return printed;
 }
 
 function recordLine(record: RecordView): string {

@@ -44,7 +44,7 @@ export async function scanLogFiles(
     owner: scan.places.find(({ head }) => head !== null)?.head?.owner ?? null,
     *records() {
       for (const { path: segment, number } of scan.places) {
-        yield* segmentRecords(disk, segment, segmentFile(number));
+        yield* segmentRecords(disk, segment, segmentFile(number), null, undefined, { lettersMax: Infinity });
       }
     },
   };

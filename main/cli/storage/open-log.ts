@@ -2,10 +2,11 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
+import type Database from "better-sqlite3";
 import type { LogKind, RecordView } from "../../../shared/contract/storage.ts";
 import { isDirectoryInUse } from "../../storage/directory-lock.ts";
 import { tableRecords } from "../../storage/log/inspect.ts";
-import { scanTables } from "../../storage/log/sqlite-scan.ts";
+import { headOf, scanTables } from "../../storage/log/sqlite-scan.ts";
 import { hasLogTables } from "../../storage/log/sqlite-tables.ts";
 import type { LogOwner, LogScan } from "../../storage/log/transaction-log.ts";
 import { readKinds } from "../../storage/node-kinds.ts";
@@ -20,7 +21,9 @@ export interface ReadableLog {
   readonly path: string;
   readonly owner: LogOwner | null;
   readonly scan: LogScan;
-  /** Every record of the log, sound or damaged. Throws LogError. */
+  /** The open database, for a log in SQLite. */
+  readonly database?: Database.Database;
+  /** Every record of the log, sound or damaged, with its whole row. Throws LogError. */
   records(): Iterable<RecordView>;
   close(): void;
 }
@@ -72,7 +75,7 @@ function kindIn(path: string, target: Target): LogKind | null {
   }
 }
 
-const isInUse = ({ dataDir }: Target) => dataDir !== null && isDirectoryInUse(dataDir);
+export const isInUse = ({ dataDir }: Target): boolean => dataDir !== null && isDirectoryInUse(dataDir);
 
 async function fromFiles(path: string, isDirectory: boolean): Promise<ReadableLog> {
   return { path, ...(await scanLogFiles(path, isDirectory, () => setImmediate())), close: () => {} };
@@ -85,13 +88,25 @@ function fromDatabase(path: string, target: Target): ReadableLog {
     if (!attempt(path, () => hasLogTables(database))) {
       throw new TargetError(`${path} holds no transaction log.`);
     }
-    const scan = scanTables(database, null, null);
+    const log = logInTables(path, database);
     const owner = attempt(path, () => ownerIn(opened));
-    return { path, owner, scan, records: () => tableRecords(database), close: opened.close };
+    return { ...log, owner, close: opened.close };
   } catch (error) {
     opened.close();
     throw error;
   }
+}
+
+/** `prefix` selects a log that was set aside. The caller closes the database. Throws LogError. */
+export function logInTables(path: string, database: Database.Database, prefix = ""): ReadableLog {
+  return {
+    path,
+    database,
+    scan: scanTables(database, null, null, 0, prefix),
+    owner: headOf(database, null, prefix)?.owner ?? null,
+    records: () => tableRecords(database, null, undefined, { lettersMax: Infinity, prefix }),
+    close: () => {},
+  };
 }
 
 function attempt<Result>(path: string, action: () => Result): Result {

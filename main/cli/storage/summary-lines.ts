@@ -12,10 +12,22 @@ export interface Inspected extends LogSummary {
   readonly cluster: string | null;
   readonly segments: readonly SegmentInfo[];
   readonly damage: readonly Damage[];
+  /** Only for data that was set aside. */
+  readonly snapshots?: readonly SnapshotCount[];
+}
+
+export interface SnapshotCount {
+  readonly file: string;
+  readonly position: number;
+  /** Intact rows that pass the filter. */
+  readonly rows: number;
+  readonly isDamaged: boolean;
 }
 
 export function summaryLines(inspected: Inspected): string[] {
-  const { path, node, cluster, segments, damage } = inspected;
+  const { path, node, cluster, segments, damage, snapshots = [] } = inspected;
+  const hasLog = segments.length > 0 || damage.length > 0;
+  if (!hasLog && snapshots.length > 0) return [`Snapshots in ${path}`, ...snapshotLines(snapshots)];
   return [
     node === null ? `Log in ${path}` : `Log of ${node}, cluster "${cluster}", in ${path}`,
     ...countLines(inspected),
@@ -25,8 +37,18 @@ export function summaryLines(inspected: Inspected): string[] {
     ...segmentLines(segments),
     damage.length === 0 ? "No damage." : "Damage",
     ...damage.map(damageLine),
+    ...(snapshots.length === 0 ? [] : ["Snapshots", ...snapshotLines(snapshots)]),
   ];
 }
+
+const snapshotLines = (snapshots: readonly SnapshotCount[]): string[] =>
+  aligned(
+    snapshots.map(({ file, rows, isDamaged }) => [
+      file,
+      plural(rows, "intact row"),
+      isDamaged ? "damaged" : "",
+    ]),
+  );
 
 function countLines({ transactions, mutations, positions, times }: LogSummary): string[] {
   if (positions === null || times === null) return ["No transactions."];

@@ -4,8 +4,8 @@
  * A file is recognised by its first bytes. If these match none of our formats, but the name does, the file counts as
  * ours with a damaged head: that is what a bad sector leaves, and to call it a foreign file would hide the damage.
  */
-import { readdirSync, type Stats, statSync } from "node:fs";
-import { basename, dirname } from "node:path";
+import { existsSync, readdirSync, type Stats, statSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
 import { readAtMost } from "../../files/text.ts";
 import { isSegmentName } from "./log-files.ts";
 
@@ -29,9 +29,12 @@ export interface Target {
 /** The path cannot be used; `message` says why, in one sentence. */
 export class TargetError extends Error {}
 
-const snapshotName = /^\d{12}\.snapshot$/;
+export const snapshotName = /^\d{12}\.snapshot$/;
 const clockName = /\.clock\.json$/;
 const partsOfDataDir = ["node.db", "log", "snapshots", "clocks"];
+
+export const isDataDirectory = (path: string): boolean =>
+  partsOfDataDir.some((name) => existsSync(join(path, name)));
 
 /** Throws TargetError. Symbolic links are followed. */
 export function targetAt(path: string): Target {
