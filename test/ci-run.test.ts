@@ -39,6 +39,7 @@ function projectWith(scripts: Record<string, string>, files: Record<string, stri
   return { folder, run };
 }
 
+const from = (file: string) => JSON.stringify(join(root, "test/budget", file));
 const commandsIn = (text: string): string[] => text.match(/(?<=^ {2}repeat: ).*/gm) ?? [];
 
 describe.skipIf(process.platform === "win32")(".ci/run", () => {
@@ -73,7 +74,6 @@ describe.skipIf(process.platform === "win32")(".ci/run", () => {
   });
 
   it("fails a stage whose tests do over a tenth more work than its budget, also in their children", () => {
-    const from = (file: string) => JSON.stringify(join(root, "test/budget", file));
     const { run } = projectWith(
       { "test:sweeps": vitest, "test:real": vitest },
       {

@@ -2,7 +2,6 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
-import type Database from "better-sqlite3";
 import type { LogKind, RecordView } from "../../../shared/contract/storage.ts";
 import { isDirectoryInUse } from "../../storage/directory-lock.ts";
 import { tableRecords } from "../../storage/log/inspect.ts";
@@ -12,7 +11,7 @@ import type { LogOwner, LogScan } from "../../storage/log/transaction-log.ts";
 import { readKinds } from "../../storage/node-kinds.ts";
 import { NodeMeta } from "../../storage/node-meta.ts";
 import { CopyError } from "../../storage/copy-error.ts";
-import { openQuietly, readQuietly } from "../../storage/quiet-database.ts";
+import { type QuietDatabase, openQuietly, readQuietly } from "../../storage/quiet-database.ts";
 import { ownerIn } from "./check-database.ts";
 import { isSegmentName, scanLogFiles } from "./log-files.ts";
 import { type Target, TargetError } from "./target.ts";
@@ -22,7 +21,7 @@ export interface ReadableLog {
   readonly owner: LogOwner | null;
   readonly scan: LogScan;
   /** The open database, for a log in SQLite. */
-  readonly database?: Database.Database;
+  readonly database?: QuietDatabase["database"];
   /** Every record of the log, sound or damaged, with its whole row. Throws LogError. */
   records(): Iterable<RecordView>;
   close(): void;
@@ -98,7 +97,7 @@ function fromDatabase(path: string, target: Target): ReadableLog {
 }
 
 /** `prefix` selects a log that was set aside. The caller closes the database. Throws LogError. */
-export function logInTables(path: string, database: Database.Database, prefix = ""): ReadableLog {
+export function logInTables(path: string, database: QuietDatabase["database"], prefix = ""): ReadableLog {
   return {
     path,
     database,

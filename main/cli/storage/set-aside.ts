@@ -4,9 +4,8 @@
  */
 import { existsSync, readdirSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import type Database from "better-sqlite3";
 import { logTable, setAsidePrefixes } from "../../storage/log/sqlite-tables.ts";
-import { openQuietly, readQuietly } from "../../storage/quiet-database.ts";
+import { type QuietDatabase, openQuietly, readQuietly } from "../../storage/quiet-database.ts";
 import { setAsideFolder } from "../../storage/set-aside.ts";
 import { type ReadableSnapshot, snapshotsInTables } from "../../storage/snapshots/inspect.ts";
 import { isInUse, logInTables } from "./open-log.ts";
@@ -45,10 +44,11 @@ export const isSetAsideFolder = (path: string): boolean =>
 
 export const liesInSetAside = (path: string): boolean => withinItem.test(resolve(path));
 
+const holdsSome = ({ database }: Pick<QuietDatabase, "database">): boolean =>
+  setAsidePrefixes(database).length > 0 || snapshotsInTables(database, "", "set aside").length > 0;
+
 /** `open` is the target's database, if the caller has opened it. False also when it cannot be found out. */
-export function hasSetAside(target: Target, open: Database.Database | undefined): boolean {
-  const holdsSome = ({ database }: { database: Database.Database }): boolean =>
-    setAsidePrefixes(database).length > 0 || snapshotsInTables(database, "", "set aside").length > 0;
+export function hasSetAside(target: Target, open: QuietDatabase["database"] | undefined): boolean {
   const path = databaseOf(target);
   try {
     if (target.kind === "data directory" && foldersIn(target.path).length > 0) return true;
@@ -130,7 +130,7 @@ function foldersIn(dataDir: string): string[] {
 }
 
 interface DatabasePlace {
-  readonly database: Database.Database;
+  readonly database: QuietDatabase["database"];
   readonly path: string;
   /** Its path from the data directory. */
   readonly name: string;

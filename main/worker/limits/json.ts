@@ -13,7 +13,7 @@ const uncheckedLengthMax = mebibyte;
 const depthMax = 10_000;
 
 /** For routes whose bodies have a fixed shape. The largest is a transaction, with under 400 arrays and objects. */
-export const fixedShapeLimits: JsonLimits = { depthMax, containersMax: Math.floor(heapBytesMax() / 2_048) };
+const fixedShapeLimits: JsonLimits = { depthMax, containersMax: Math.floor(heapBytesMax() / 2_048) };
 
 /** For a request that carries any JSON value. The node copies it, so even the smallest arrays would not fit beyond this. */
 export const anyShapeLimits: JsonLimits = { depthMax, containersMax: Math.floor(heapBytesMax() / 128) };

@@ -103,7 +103,11 @@ export class RealWindow {
   }
 
   async endLab(): Promise<void> {
-    await emptyTab(this.host.url).finally(() => this.running.close());
+    try {
+      await emptyTab(this.host.url);
+    } finally {
+      await this.running.close();
+    }
   }
 
   /** The page finds nothing that an earlier one has stored. */
