@@ -58,6 +58,9 @@ export async function rejoin(
   });
 }
 
+/** Evictions that are started together have all arrived within this time. */
+const otherEvictionsMs = 3_000;
+
 export async function evict(
   client: NodeClient,
   id: string,
@@ -67,27 +70,51 @@ export async function evict(
   const ringOf = () => ask<Topology>(client, "GET", "/api/v1/topology");
   const { node_id: asked } = await ringOf();
   if (asked === id) throw new Failure(`${id} cannot evict itself: ask another node, or decommission it.`);
-  const statusOf = async () => {
+  const membersOf = async () => {
     const { cluster_members: members } = await ask<Members>(client, "GET", "/gossip/members");
-    if (Object.hasOwn(members, id)) return members[id]!.status;
+    if (Object.hasOwn(members, id)) return members;
     throw new Failure(`${asked} knows no member ${id}. Its members are ${listed(Object.keys(members))}.`);
   };
-  const before = await statusOf();
+  const before = (await membersOf())[id]!.status;
   if (before !== "dead" && before !== "left" && !isForced) {
     throw new Failure(
       `${id} is ${before}, not dead. Decommission a node that runs. If it has just failed, wait until it is dead, or use --force.`,
     );
   }
   await ask(client, "POST", "/gossip/leave", { node_id: id });
+  const begun = performance.now();
   return progress.follow(async () => {
-    const ring = await ringOf();
-    if ((await statusOf()) === "alive")
+    const [ring, members] = [await ringOf(), await membersOf()];
+    if (members[id]!.status === "alive")
       throw new Failure(`${id} runs, and has joined again: stop it first, or decommission it.`);
-    if ((ring.nodes[id]?.phase ?? "left") !== "left") {
-      const move = ring.moves.find(({ about }) => about === id);
-      return `The cluster makes new copies of the keys of ${id}${waiting(move?.waiting_for ?? [])}.`;
-    }
     const result = { node_id: id, status: "evicted", may_be_lost: ring.may_be_lost ?? [] };
-    return done(result, `${id} is evicted: the others have new copies of its keys.`, ...lossesIn(ring));
+    const others = Object.keys(members).filter((node) => node !== asked && members[node]!.status !== "left");
+    if ((ring.nodes[id]?.phase ?? "left") === "left") {
+      const keys =
+        others.length === 0
+          ? `only ${asked} is left`
+          : result.may_be_lost.some(({ held_only_by: gone }) => gone.some((node) => node === id))
+            ? "the others have taken its ranges over"
+            : "the others have new copies of its keys";
+      return done(result, `${id} is evicted: ${keys}.`, ...lossesIn(ring));
+    }
+    const isStranded =
+      ring.nodes[asked]?.phase === "rebuilding" &&
+      others.length > 0 &&
+      others.every((node) => members[node]!.status !== "alive");
+    // Only the operator's next command can end this wait.
+    if (isStranded && performance.now() - begun > otherEvictionsMs) {
+      const pending = { ...result, status: "evicting", waiting_for: others };
+      return done(
+        pending,
+        `The eviction of ${id} has begun, and continues in the background.${adviceOn(others)}`,
+      );
+    }
+    const awaited = ring.moves.find(({ about }) => about === id)?.waiting_for ?? [];
+    const dead = awaited.filter((node) => members[node]?.status === "dead");
+    return `The cluster makes new copies of the keys of ${id}${waiting(awaited)}.${adviceOn(dead)}`;
   });
 }
+
+const adviceOn = (down: readonly string[]): string =>
+  down.length === 0 ? "" : ` To finish it, start ${listed(down)}, or evict ${listed(down)} too.`;
