@@ -10,9 +10,9 @@ right: The right value
 answer: "The client gets milk: C finds the damage by a checksum, and fetches a good copy."
 about: >
   Bits flip on old disks. No program has run, and every file has the right size. But each record has a checksum, so C
-  finds the damage when it starts, and never serves a wrong byte. It sets all its data aside, because the damaged
+  finds the damage when it starts, and never serves a wrong byte. It holds all its data back, because the damaged
   record might have been a deletion. Then A and B fill it again. Until they have, C answers no read and coordinates no
-  write. With "recovery: strict", C refuses to start. With "salvage", it drops only the damaged value.
+  write. With "recovery: strict", C refuses to start. With "salvage", it stores no writes until it has asked them.
 cluster:
   nodes: [A, B, C]
   n: 3
@@ -30,7 +30,7 @@ steps:
     caption: C is off, and one bit flips on its disk. Nothing reports an error.
     look: [rots]
   - do: { restart: C }
-    caption: C starts and reads its log. The checksum of one record is wrong, so C drops its data.
+    caption: C starts and reads its log. The checksum of one record is wrong, so C drops that record.
     look: [discards]
     until: discards
     slides:
@@ -56,7 +56,7 @@ picture:
     memory: false
     say:
       rots: { tone: bad, note: C is off }
-      discards: { text: wrong checksum, note: C drops its data, tone: bad }
+      discards: { text: wrong checksum, note: C drops it, tone: bad }
       refilled: { text: a good copy, note: "from {from}", tone: good }
       answered: { tone: good }
 proof:

@@ -42,8 +42,12 @@ export interface RefillRules {
   hasPeers(tables: Tables): boolean;
   /** Modules with rows that no other node has, sorted. */
   unreplicatedModules(tables: Tables): readonly string[];
-  /** The rows with which the node waits for its refill. */
-  keptOnRebuild(tables: Tables): Iterable<Mutation>;
+  /** The number of the last purge that `sound`, the rows before the first loss, reflect. */
+  lastPurgeIn(sound: Tables): number;
+  /** The rows with which the node waits for its refill. `tables` has all intact rows. */
+  keptOnRebuild(tables: Tables, lastPurge: number): Iterable<Mutation>;
+  /** True while there are rows that the node must not use without asking its peers (./start-marks). */
+  mustAskPeers(tables: Tables): boolean;
   /** The row that tells the node that it goes on with a part of its data. `sound`: the rows before the first loss. */
   markOfLoss(cause: LossCause, sound: Tables): Mutation;
   /** True for a row that must go when any transaction is lost, whatever the recovery mode. */

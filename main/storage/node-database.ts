@@ -29,6 +29,8 @@ import { isFull, refusedAccess } from "./refused-access.ts";
 
 /** Raise it when an older program would read the file wrongly. */
 export const nodeFormatVersion = 4;
+/** The same format, while earlier releases must not start the node (./start-marks). */
+export const unconfirmedFormatVersion = 5;
 /** "LCND" in ASCII. */
 export const applicationId = 0x4c434e44;
 
@@ -212,10 +214,10 @@ export function checkFormat(database: Database.Database): void {
     );
   }
   const version = database.pragma("user_version", { simple: true }) as number;
-  if (version > nodeFormatVersion) {
+  if (version > unconfirmedFormatVersion) {
     throw new NodeStoreError(
       "newer_format",
-      `${database.name} has format ${version} and this Lightcone reads up to ${nodeFormatVersion}; use the newer Lightcone, or another --data-dir.`,
+      `${database.name} has format ${version} and this Lightcone reads up to ${unconfirmedFormatVersion}; use the newer Lightcone, or another --data-dir.`,
     );
   }
 }

@@ -29,9 +29,12 @@ import {
 import { NodeMeta } from "./node-meta.ts";
 import type { NodeSql } from "./node-sql.ts";
 import type { ReachedFile } from "./reached-file.ts";
+import { copyIntact } from "./recovery/intact-copy.ts";
 import { recovery } from "./recovery/recover.ts";
 import type { Recovered, RecoveryProgress } from "./recovery/recovered.ts";
 import type { SnapshotStore } from "./snapshots/snapshot-store.ts";
+import type { Copied } from "./set-aside-log.ts";
+import { markUnconfirmed } from "./start-marks.ts";
 
 export interface MemoryOptions extends DataLayout {
   readonly dataDir: string;
@@ -79,7 +82,7 @@ export function* openingMemory(
   reachedFile: ReachedFile,
 ): Generator<RecoveryProgress, Memory> {
   const meta = new NodeMeta(sql.database);
-  const isCurrent = format === nodeFormatVersion && (readKinds(meta)?.log ?? "sqlite") === "sqlite";
+  const isCurrent = format >= nodeFormatVersion && (readKinds(meta)?.log ?? "sqlite") === "sqlite";
   const reachedInDatabase = isCurrent ? reachedFile.read() : 0;
   const context = { ...given, reached: readReached(meta), reachedInDatabase };
   const put = (kinds: StartKinds) => () => {
@@ -98,8 +101,13 @@ export function* openingMemory(
   const old = storesOf(from ?? to, context);
   const { recovery: mode, schema, refill, now } = options;
   const assertWritable = () => assertWhole(sql.database);
+  const beforeLoss = (intact: Iterable<Copied>, kept: Tables): string => {
+    const line = copyIntact(options, old.source.kind, intact);
+    if (refill?.mustAskPeers(kept) === true) sql.transact(true, () => markUnconfirmed(sql.database, true));
+    return line;
+  };
   const meter = new LoadMeter({ ...old, schema }, options.heap, options.rowBytes);
-  const recovered = yield* recovery({ ...old, mode, schema, refill, now, assertWritable }, meter);
+  const recovered = yield* recovery({ ...old, mode, schema, refill, now, assertWritable, beforeLoss }, meter);
   const found = { ...recovered, peakBytes: meter.peakBytes };
   if (from?.log === "memory" && meta.get("life") !== undefined) lines.push(goneSentence);
   if (from === null || isSame(from, to)) {

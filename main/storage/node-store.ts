@@ -56,6 +56,7 @@ import { finished, inTurns } from "./steps.ts";
 import type { TraceReader } from "./trace-blobs.ts";
 import { causesMark, markFor, withoutMark } from "../../shared/node/tables/downgrade-mark.ts";
 import { hasMark } from "./snapshots/marked.ts";
+import { StartMarks } from "./start-marks.ts";
 import { QuarantineCopy } from "./quarantine-copy.ts";
 
 /** What one or more outputs of the core ask to be kept. */
@@ -116,6 +117,7 @@ export class NodeStore {
   readonly #kept: KeptFiles | null;
   readonly #snapshotter: Snapshotter;
   readonly #quarantineCopy: QuarantineCopy;
+  readonly #marks: StartMarks;
   readonly #startSnapshots: SnapshotStore;
   readonly #bases: SavedBases;
   /** Tells the next life how much of the log has recent deletes. */
@@ -164,6 +166,11 @@ export class NodeStore {
     this.#reached = this.source.kind === "sqlite" ? opened.reached : null;
     this.#kept = opened.kept;
     this.#quarantineCopy = new QuarantineCopy(options, this.#sql, this.#meta);
+    this.#marks = new StartMarks(
+      this.#sql,
+      this.#meta,
+      () => options.refill?.mustAskPeers(this.tables) === true,
+    );
     this.#peakBytes = memory.peakBytes;
     this.#sql.waitForLocks(options.lockWaitMs ?? lockWaitMsDefault, options.report);
     this.#ownClocks = opened.clocks;
@@ -204,7 +211,13 @@ export class NodeStore {
 
   /** What the node knew when its last life ended. Without a clock from another store, the one in node.db is used. */
   found(clock = this.#ownClocks.load(this.#options.node)): Disk {
-    return { tables: this.tables, clock, operations: this.#trace.operations() };
+    const isUnflushed = this.#marks.wasUnflushed;
+    return {
+      tables: this.tables,
+      clock,
+      operations: this.#trace.operations(),
+      ...(isUnflushed && { isUnflushed }),
+    };
   }
 
   /**
@@ -265,9 +278,13 @@ export class NodeStore {
         this.#meta.put("life", String(life));
         // Empty means that the next life begins another log, whatever its policy.
         this.#meta.put("log", isLasting ? this.#id : "");
+        this.#marks.beginLife(this.source.kind !== "memory" && this.#options.sync === "off");
       }),
     );
     this.#markAgainstDowngrade();
+    this.onCommitted(() => {
+      if (this.#marks.committed()) this.#write(() => this.#marks.update(this.log));
+    });
     return life;
   }
 
@@ -423,6 +440,7 @@ export class NodeStore {
       this.log.append([], "synced");
       if (this.#witness?.isBehind === true) this.#sql.transact(false, () => this.#witness?.note());
       this.#reached?.note(this.log.durable);
+      if (this.#marks.endLife()) this.#marks.update(this.log);
     });
     this.#end("closed");
   }

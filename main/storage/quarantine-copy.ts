@@ -7,24 +7,15 @@
  * A start may find a quarantine without a copy, because an earlier release began it. So node.db notes which one was
  * copied last.
  */
-import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { emptyClock } from "../../shared/clock/vector-clock.ts";
 import type { Tables } from "../../shared/node/tables/tables.ts";
-import type { Mutation, Transaction } from "../../shared/node/tables/types.ts";
+import type { Transaction } from "../../shared/node/tables/types.ts";
 import { plural } from "../../shared/text/phrases.ts";
-import { closing } from "../files/with-file.ts";
 import type { Quarantined } from "./data-layout.ts";
-import { FileLogSource } from "./log/file-log-source.ts";
 import type { NodeMeta } from "./node-meta.ts";
 import type { OpeningOptions } from "./node-opening.ts";
 import type { NodeSql } from "./node-sql.ts";
-import { setAsideDirectory } from "./set-aside.ts";
-import { slicesOf } from "./steps.ts";
-
-const segmentBytes = 2 ** 20;
-/** Few, because each may hold megabytes. */
-const rowsAtOnce = 20;
+import { asTransactions, writeSetAsideLog } from "./set-aside-log.ts";
 
 export class QuarantineCopy {
   readonly #options: OpeningOptions;
@@ -51,32 +42,12 @@ export class QuarantineCopy {
 
   #keep({ id, rows }: Quarantined): void {
     if (rows.length === 0) return;
-    const { disk, dataDir, now, report } = this.#options;
-    const folder = join(dataDir, setAsideDirectory(disk, dataDir, "quarantine", now()));
-    try {
-      this.#write(folder, rows);
-    } catch (error) {
-      // Otherwise each new start would leave another part of a copy on a disk that is full.
-      rmSync(folder, { recursive: true, force: true });
-      throw error;
-    }
+    const { dataDir, schema, now, report } = this.#options;
+    const copy = asTransactions(rows, schema.versions, now());
+    const folder = join(dataDir, writeSetAsideLog(this.#options, "quarantine", copy));
     if (id !== null) this.#sql.transact(false, () => this.#meta.put("quarantine", id));
     report(
       `The node's old data is quarantined, because it may have keys that were deleted since. A copy of ${plural(rows.length, "row")} is in ${folder}: read it with "lightcone inspect".`,
     );
-  }
-
-  #write(dataDir: string, rows: readonly Mutation[]): void {
-    const { disk, node, cluster, schema, now } = this.#options;
-    const source = new FileLogSource({ disk, dataDir, owner: { node, cluster }, segmentBytes });
-    const at = now();
-    closing(source.open(0).log, (log) => {
-      log.setVersions(schema.versions);
-      for (const slice of slicesOf(rows, rowsAtOnce)) {
-        const transactions = slice.map((row) => ({ clock: emptyClock, at, mutations: [row] }));
-        log.append(transactions, "written");
-      }
-      log.append([], "synced");
-    });
   }
 }

@@ -6,7 +6,7 @@
  * - `strict` refuses.
  * - `truncate` and `salvage` keep what can still be read: the newest whole snapshot, and the transactions of the log
  *   that pass their checksums.
- * - `rebuild` keeps what the node knows of itself and has the others refill it, like a node that lost its disk.
+ * - `rebuild` keeps the same as `salvage`, but out of use until the others have refilled the node.
  *
  * When all rows can still be read, because only the trace or something similar is damaged, every mode but `strict`
  * keeps them all. A log in files stays where it is.
@@ -34,6 +34,8 @@ import { NodeMeta } from "./node-meta.ts";
 import { NodeStoreError } from "./node-store-error.ts";
 import { ReachedFile } from "./reached-file.ts";
 import { type Base, readBase } from "./recovery/base.ts";
+import { isLoss } from "./recovery/describe.ts";
+import { copyIntact, intactTransactions } from "./recovery/intact-copy.ts";
 import { damageBehind, isGivenUp } from "./recovery/recover.ts";
 import { RecoveryError } from "./recovery/recovery-error.ts";
 import { decide, freePosition, writeSnapshot } from "./recovery/settle.ts";
@@ -41,6 +43,7 @@ import { FileSnapshotStore } from "./snapshots/file-snapshot-store.ts";
 import { MemorySnapshotStore } from "./snapshots/memory-snapshot-store.ts";
 import { SnapshotError, type SnapshotStore } from "./snapshots/snapshot-store.ts";
 import { SqliteSnapshotStore } from "./snapshots/sqlite-snapshot-store.ts";
+import { markUnconfirmed, unflushedName } from "./start-marks.ts";
 import { finished } from "./steps.ts";
 import { damageIn } from "./log/damage.ts";
 
@@ -142,17 +145,20 @@ function inside(options: MemoryOptions, old: DamagedDatabase, kinds: StartKinds,
   const isEndLost = damage.some(({ before }) => before === null || before === reached + 1);
   const leap = isEndLost ? skippedNumbers : 0;
   const position = Math.max(freePosition(base, scan, damage), reached) + leap;
+  const copied = damage.some(isLoss)
+    ? [copyIntact(options, kinds.log, intactTransactions(snapshots, base, scan))]
+    : [];
   snapshots.close();
   const { tables, clock, index, lines } = kept;
-  const life = old.meta.get("life");
   return {
     kinds: { log: "sqlite", base: "sqlite" },
-    meta: life === undefined ? [] : [["life", life]],
+    meta: [...old.meta].filter(([name]) => name === "life" || name === unflushedName),
     clock: merge(old.clock, clock),
     memory: { tables, position, index: index + leap, at: kept.at ?? options.now() },
     lines: [
       ...base.broken.map(({ message }) => `${message} It is not used.`),
       ...lines,
+      ...copied,
       `The log goes on after ${position}.`,
     ],
   };
@@ -220,6 +226,7 @@ function make(options: MemoryOptions, { kinds, meta, clock, memory }: Beginning)
     database.transaction(() => {
       for (const [name, value] of meta) notes.put(name, value);
       writeKinds(notes, kinds);
+      markUnconfirmed(database, memory !== null && options.refill?.mustAskPeers(memory.tables) === true);
       if (clock[node] !== undefined) clocks.save(node, clock);
     })();
     disk.gate("sync", database.name);

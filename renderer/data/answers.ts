@@ -42,7 +42,7 @@ export function consequence({ op }: Request, failure: Failure): string {
 
 /** The lab's error codes do not tell a missing quorum from other refusals and time limits, so the sentence decides. */
 const tooFew =
-  /cannot be reached|can be reached|had \d+ of \d+|did not answer|answered in time|room for only/;
+  /cannot be reached|can be reached|had \d+ of \d+|did not answer|answered in time|room for only|is resyncing/;
 
 /** Some replica has answered, or would have. A smaller quorum does not help where the coordinator itself was silent. */
 const someAnswered = /had [1-9]\d* of \d+ (replies|durable copies)|needs (?!1 )\d+ .*smaller quorum/;

@@ -17,7 +17,7 @@ interface Option {
 export const recoveryLabels: Record<RecoveryMode, Option> = {
   rebuild: {
     label: "Rebuild",
-    text: "What is damaged is set aside and fetched again from the other replicas. Where nobody can be asked, it refuses.",
+    text: "It keeps its intact rows, and resyncs from the other replicas before it uses them. If it knows no other node, it refuses.",
   },
   strict: { label: "Strict", text: "It refuses to start and says where the damage is." },
   truncate: {

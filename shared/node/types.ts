@@ -197,6 +197,8 @@ export interface Disk {
   readonly clock: VectorClock | null;
   /** The newest `operations` of earlier lives, oldest first. */
   readonly operations: readonly unknown[];
+  /** True when the last life ran with sync "off" and ended without a flush. Its last writes may be missing. */
+  readonly isUnflushed?: boolean;
 }
 
 export interface NodeKind<Settings = unknown, Body = Tagged, Request = Tagged, Command = Tagged> {

@@ -17,7 +17,7 @@ export interface DiskLayout {
   /** The deletions of rows that are lost together with the clock. */
   readonly lostWithClock: readonly Mutation[];
   /** The rows with which a node goes on when others can refill it. Absent when they cannot. */
-  readonly keptOnRebuild?: (tables: Tables) => Mutation[];
+  readonly keptOnRebuild?: (tables: Tables) => Iterable<Mutation>;
   /** The row that tells the node that it goes on with a part of its data. */
   readonly markOfLoss?: (cause: LossCause, sound: Tables) => Mutation;
 }
@@ -53,11 +53,12 @@ export function recovered(
   switch (mode) {
     case "rebuild": {
       if (!hasPeers || keptOnRebuild === undefined) return refusal(what);
-      const kept = new Tables();
-      kept.applyAll({ mutations: keptOnRebuild(tables) });
+      for (const key of damaged) drop(key);
+      const kept = new Tables(tables.index);
+      for (const row of keptOnRebuild(tables)) kept.apply(row);
       return {
         tables: kept,
-        lines: [`found damage (${what}), dropped its data and fetches it from the others`],
+        lines: [`found damage (${what}), holds its intact rows back and resyncs from the others`],
       };
     }
     case "strict":

@@ -28,6 +28,8 @@ interface Content {
   operations: unknown[];
   /** Keys whose stored value has a flipped bit. */
   damaged: Set<Key>;
+  /** True from a start with sync "off" until the final flush. */
+  isUnflushed: boolean;
 }
 
 /** A copy of the whole disk for "old-disk". Its content is private. */
@@ -39,6 +41,7 @@ const empty = (): Content => ({
   tables: new Tables(),
   operations: [],
   damaged: new Set(),
+  isUnflushed: false,
 });
 
 const copyOf = (content: DiskImage): Content => ({
@@ -176,6 +179,13 @@ export class SimulatedDisk {
     return "kept";
   }
 
+  /** The final flush of a process that ends in an orderly way. */
+  close(): void {
+    if (!this.#content.isUnflushed) return;
+    this.#flush();
+    this.#content.isUnflushed = false;
+  }
+
   /** Returns the state for a start, or a sentence when a start is not possible. */
   restore(keepsClock: boolean, recovery: Recovery): Start | string {
     if (this.isFull)
@@ -197,7 +207,9 @@ export class SimulatedDisk {
       tables: content.tables,
       clock: keepsClock ? content.clock : null,
       operations: [...content.operations, ...this.#unflushed].slice(-operationsMax),
+      ...(content.isUnflushed && { isUnflushed: true }),
     };
+    content.isUnflushed = !this.isSynced;
     return { disk, lines, isChanged };
   }
 

@@ -286,6 +286,7 @@ export class Machines implements HostOwner {
       const outputs = inFlight?.outputs ?? null;
       const clock = inFlight?.clock ?? process.core.clock;
       const outcome = exit.signal === null ? disk.ended(outputs, clock) : disk.crash(outputs, clock);
+      if (exit.signal === null && diskProblem === null) disk.close();
       if (outcome === "kept") for (const { events } of inFlight!.outputs) owner.emitted(process, events);
       owner.processEnded(process, diskProblem);
     }

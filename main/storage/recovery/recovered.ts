@@ -8,6 +8,7 @@ import type { Tables } from "../../../shared/node/tables/tables.ts";
 import type { Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
 import type { RefillRules } from "../data-layout.ts";
 import type { Damage, LogSource, OpenedLog, TransactionLog } from "../log/transaction-log.ts";
+import type { Copied } from "../set-aside-log.ts";
 import type { DamagedSnapshot, SnapshotStore } from "../snapshots/snapshot-store.ts";
 
 export interface RecoverOptions {
@@ -19,6 +20,11 @@ export interface RecoverOptions {
   readonly now: () => TimeMs;
   /** Called when damage was found, before anything is changed. Throws when the disk may not be written to. */
   readonly assertWritable?: () => void;
+  /**
+   * Called before the node goes on without some transactions, with all that is intact and with the rows that it keeps.
+   * Returns a sentence. When it throws, log and snapshots are unchanged.
+   */
+  readonly beforeLoss?: (intact: Iterable<Copied>, kept: Tables) => string;
   /** The damaged thing, as the beginning of a sentence. By default "The transaction log". */
   readonly what?: string;
 }

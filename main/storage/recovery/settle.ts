@@ -5,7 +5,7 @@
  * - `truncate` keeps everything before the first damage. Transactions after it are discarded although they are sound,
  *   because the node made them when it still had the data that is now missing.
  * - `salvage` keeps everything that is sound, and reports each gap.
- * - `rebuild` keeps what the node knows of itself, and marks it to be refilled by the other replicas before it serves.
+ * - `rebuild` keeps the same, but out of use until the other replicas have refilled the node.
  *   It refuses like `strict` when no other node can be asked, and when it finds rows that no other node has. The kind
  *   of node says which rows these are (../data-layout).
  *
@@ -37,6 +37,7 @@ import {
   result,
   setBrokenAside,
 } from "./recovered.ts";
+import { intactTransactions } from "./intact-copy.ts";
 import { RecoveryError } from "./recovery-error.ts";
 import { describeDamage, isLoss } from "./describe.ts";
 import { plural } from "../../../shared/text/phrases.ts";
@@ -54,7 +55,11 @@ export function* settle(
 ): Generator<RecoveryProgress, Recovered> {
   const { source, snapshots, schema, now } = options;
   const { tables, clock, at, index, lines: decided } = yield* decide(options, base, scan, damage);
-  const lines = [...(source.keepCopy?.() ?? []), ...setBrokenAside(snapshots, base.broken)];
+  const lines = [...(source.keepCopy?.() ?? [])];
+  const copied = damage.some(isLoss)
+    ? options.beforeLoss?.(intactTransactions(snapshots, base, scan), tables)
+    : undefined;
+  lines.push(...setBrokenAside(snapshots, base.broken));
   const position = freePosition(base, scan, damage);
   writeSnapshot(snapshots, schema, tables, {
     position,
@@ -65,7 +70,12 @@ export function* settle(
     replacesLog: true,
   });
   const opened = source.setAside(position);
-  lines.push(...decided, ...opened.lines, `The log goes on after ${position}.`);
+  lines.push(
+    ...decided,
+    ...opened.lines,
+    ...(copied === undefined ? [] : [copied]),
+    `The log goes on after ${position}.`,
+  );
   return result(options, tables, clock, opened, lines, damage);
 }
 
@@ -94,8 +104,10 @@ export function* decide(
   const mode = losses.length === 0 ? "salvage" : options.mode;
   const { refill } = options;
   const found = base.replay.tables;
-  const markNow = (): Mutation | undefined =>
-    losses.length === 0 || mode === "rebuild" ? undefined : refill?.markOfLoss(mode, found);
+  const markNow = (): LossMark => ({
+    row: losses.length === 0 || mode === "rebuild" ? undefined : refill?.markOfLoss(mode, found),
+    lastPurge: refill?.lastPurgeIn(found) ?? 0,
+  });
   const { clock, at, index, givenUp, mark } = yield* readSound(
     base,
     scan,
@@ -108,13 +120,19 @@ export function* decide(
     if (!refill.hasPeers(found)) return refuse("rebuild");
     const modules = refill.unreplicatedModules(found);
     if (modules.length > 0) return refuse({ modules });
-    rows = refill.keptOnRebuild(found);
+    rows = refill.keptOnRebuild(found, mark.lastPurge);
   }
 
   const tables = new Tables(index);
   for (const row of rows) if (losses.length === 0 || !refill?.isVoidAfterLoss(row)) tables.apply(row);
-  if (mark !== undefined) tables.apply(mark);
+  if (mark.row !== undefined) tables.apply(mark.row);
   return { tables, clock, at, index, lines: [...describeDamage(damage), outcomes[mode](base, givenUp)] };
+}
+
+/** What follows from the rows before the first loss. */
+interface LossMark {
+  readonly row: Mutation | undefined;
+  readonly lastPurge: number;
 }
 
 interface Read {
@@ -123,13 +141,13 @@ interface Read {
   readonly index: number;
   /** Number of sound transactions after the damage. */
   readonly givenUp: number;
-  readonly mark: Mutation | undefined;
+  readonly mark: LossMark;
 }
 
 interface FirstLoss {
   readonly after: Position;
   /** Makes the mark from the rows that have been applied so far. */
-  readonly markNow: () => Mutation | undefined;
+  readonly markNow: () => LossMark;
 }
 
 /**
@@ -145,7 +163,7 @@ function* readSound(
   let { clock, index } = base;
   let at = base.info?.at;
   let givenUp = 0;
-  let mark: Mutation | undefined;
+  let mark: LossMark | undefined;
   for (const transaction of scan.sound()) {
     clock = merge(clock, transaction.clock);
     ({ at } = transaction);
@@ -193,5 +211,5 @@ const outcomes: Record<Exclude<RecoveryMode, "strict">, (base: Base, givenUp: nu
     return `The node goes on with everything that is sound: ${snapshot}${transactions} of the log.`;
   },
   rebuild: () =>
-    "The node goes on with what it knows of itself, and is refilled by the other replicas before it serves.",
+    "The node goes on with what it knows of itself, and holds its intact rows back while the other replicas resync it.",
 };

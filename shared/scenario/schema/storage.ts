@@ -10,7 +10,7 @@ export type SnapshotKind = (typeof snapshotKinds)[number];
 /**
  * What a start does when the log is damaged in the middle. A torn tail is not damage: it is cut in every mode, and a
  * copy is kept.
- * - `rebuild`: sets the damaged data aside and gets the data from the other replicas. If the node does not know another
+ * - `rebuild`: holds the intact rows back while it resyncs from the other replicas. If the node does not know another
  *   one, the same as `strict`.
  * - `strict`: refuses to start and says where the damage is.
  * - `truncate`: continues with everything before the first damage.

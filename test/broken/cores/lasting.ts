@@ -215,8 +215,8 @@ export const lastingCores: readonly BrokenCore[] = [
       },
       {
         file: "shared/kinds/store/replication/rebalance/rebalancer.ts",
-        find: "else quarantine.restore(fx);",
-        put: "else quarantine.drop(fx);",
+        find: "if (quarantine.hasData) start.restoreLastCopies(fx);",
+        put: "",
       },
     ],
     scenario: "last-copies-are-old-ones",

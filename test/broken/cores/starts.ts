@@ -57,8 +57,8 @@ export const startCores: readonly BrokenCore[] = [
     rule: "a node that has missed a purge quarantines its old keys",
     edits: [
       {
-        file: "shared/kinds/store/replication/rebalance/start.ts",
-        find: "purges.last > lastPurge",
+        file: "shared/kinds/store/replication/rebalance/witnesses.ts",
+        find: "purges.last > since",
         put: "false",
       },
     ],
@@ -106,11 +106,21 @@ export const startCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/kinds/store/replication/handover.ts",
-        find: "this.#options.view.isAsking?.() === true",
+        find: "this.#options.view.holdsKeysBack?.() === true",
         put: "false",
       },
     ],
     scenario: "gone-back-beside-an-empty-node",
+    breaks: "operations",
+    within: 5,
+  },
+  {
+    name: "return-waits-for-nobody",
+    rule: "a node that returns with keys hears from a living peer before it counts, also with R + W ≤ N",
+    edits: [
+      { file: "shared/kinds/store/replication/rebalance/driver.ts", find: " && !mayBringOldKeys", put: "" },
+    ],
+    scenario: "returns-before-any-response",
     breaks: "operations",
     within: 5,
   },

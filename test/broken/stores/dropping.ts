@@ -48,14 +48,14 @@ export const droppingStores: readonly BrokenStore[] = [
   {
     name: "quarantine-copy-unflushed",
     rule: "The copy of a quarantine is flushed before its commit",
-    edits: storage("quarantine-copy", 'log.append([], "synced");'),
+    edits: storage("set-aside-log", 'log.append([], "synced");'),
     foundBy: copy,
     breaks: "survives a power cut",
   },
   {
     name: "quarantine-despite-failed-copy",
     rule: "A quarantine fails with its copy",
-    edits: storage("quarantine-copy", "throw error;"),
+    edits: storage("set-aside-log", "throw error;"),
     foundBy: copy,
     breaks: "drops nothing without a copy",
   },

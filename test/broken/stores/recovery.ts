@@ -28,7 +28,7 @@ export const recoveryStores: readonly BrokenStore[] = [
   {
     name: "loss-without-a-mark",
     rule: "truncate and salvage tell the node that it has lost transactions",
-    edits: [of("settle", "if (mark !== undefined) tables.apply(mark);", "")],
+    edits: [of("settle", "if (mark.row !== undefined) tables.apply(mark.row);", "")],
     foundBy: at("recover"),
     breaks: "is marked with the last purge before the damage",
   },

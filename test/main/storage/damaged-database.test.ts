@@ -221,7 +221,11 @@ it("a refused start leaves the write-ahead log of a node that was killed as it w
   expect(refusal({ recovery: "strict" })).toMatch(/^node\.db is damaged/);
   const kept = [...restoredOf(openStore({ recovery: "salvage" })).keys].map(([key]) => key);
   expect(kept).toContain("in the log");
-  const aside = join(dir, "set-aside", readdirSync(join(dir, "set-aside"))[0]!);
+  const aside = join(
+    dir,
+    "set-aside",
+    readdirSync(join(dir, "set-aside")).find((name) => name.endsWith("-node.db"))!,
+  );
   expect(readdirSync(aside), "whole").toEqual(expect.arrayContaining(["node.db", "node.db-wal"]));
 });
 
@@ -337,14 +341,22 @@ describe("a kill between the new file and the old one's going", () => {
     const store = openStore({ recovery: "salvage" });
     const kept = keys(store);
     store.close();
-    const aside = join(dir, "set-aside", readdirSync(join(dir, "set-aside"))[0]!);
+    const aside = join(
+      dir,
+      "set-aside",
+      readdirSync(join(dir, "set-aside")).find((name) => name.endsWith("-node.db"))!,
+    );
     // As it stood when it was decided.
     cpSync(join(dir, "node.db"), join(dir, "node.db-next"));
     cpSync(join(aside, "node.db"), join(dir, "node.db"));
     rmSync(join(dir, "set-aside"), { recursive: true });
     const back = openStore({ recovery: "strict" });
     expect(keys(back)).toBe(kept);
-    const again = join(dir, "set-aside", readdirSync(join(dir, "set-aside"))[0]!);
+    const again = join(
+      dir,
+      "set-aside",
+      readdirSync(join(dir, "set-aside")).find((name) => name.endsWith("-node.db"))!,
+    );
     expect(readFileSync(join(again, "node.db")).toString("base64")).toBe(damaged);
     expect(existsSync(join(dir, "node.db-next"))).toBe(false);
     back.close();

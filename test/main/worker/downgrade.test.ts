@@ -1,11 +1,13 @@
 /** The programs of 0.6.0 and 0.8.0 on directories that have cleaned up, and on their snapshots. */
 import { cpSync, globSync } from "node:fs";
 import { join } from "node:path";
+import Database from "better-sqlite3";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { openSnapshotFile } from "../../../main/cli/storage/snapshot-file.ts";
 import { closing } from "../../../main/files/with-file.ts";
 import { readLog } from "../../../main/kinds/store/library/log.ts";
 import { replay } from "../../../main/kinds/store/library/runtime.ts";
+import { markUnconfirmed } from "../../../main/storage/start-marks.ts";
 import { inProcess } from "../../command/in-process.ts";
 import { clusterCommand } from "../kinds/store/cli/cluster-command.ts";
 import { Subscriber } from "../kinds/store/worker/subscriber.ts";
@@ -26,10 +28,14 @@ afterEach(() => cluster.end());
 const keysAt = async (node: TestNode) => (await node.request("GET", "/api/v1/keys")).body["keys"];
 const run = (...args: string[]) => expect(inProcess(args)).toMatchObject({ status: 0 });
 
-function restored(file: string): string {
+/** Earlier releases refuse a restored directory until its node has asked its peers. This leaves only the cleanup's mark. */
+async function restored(file: string): Promise<string> {
   const dataDir = join(cluster.root, "restored");
   run("validate", file);
   run("restore", file, dataDir);
+  const old = cluster.spawn("node-1", await freePort(), { entry: entries["0.8.0"] }, dataDir);
+  await expect(old.ready()).rejects.toThrow("has format 5");
+  closing(new Database(join(dataDir, "node.db")), (database) => markUnconfirmed(database, false));
   return dataDir;
 }
 
@@ -83,7 +89,7 @@ describe.each(["sqlite", "file"])("with a log and snapshots of kind %s", (kind) 
     run("snapshot", first.dataDir, "--out", backup);
     run("validate", first.dataDir);
     await expectMarked(first.dataDir, keys);
-    await expectMarked(restored(backup), keys);
+    await expectMarked(await restored(backup), keys);
   });
 
   it("marks what 0.8.0 has cleaned up", async () => {
@@ -94,7 +100,7 @@ describe.each(["sqlite", "file"])("with a log and snapshots of kind %s", (kind) 
       run("snapshot", first.dataDir, "--out", backup);
       expect(closing(openSnapshotFile(backup), ({ head }) => head.head.versions["kv"])).toBe(2);
     }
-    await expectMarked(restored(backup), keys);
+    await expectMarked(await restored(backup), keys);
     await (await cluster.restart(first, { flags })).signal("SIGKILL");
     await expectMarked(first.dataDir, keys);
 

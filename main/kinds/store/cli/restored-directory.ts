@@ -31,6 +31,7 @@ import { makeDirectory } from "../../../storage/make-directory.ts";
 import { setAsideDirectory, setAsideFolder } from "../../../storage/set-aside.ts";
 import { restoringFolder } from "../../../storage/unfinished-restore.ts";
 import { writeKinds } from "../../../storage/node-kinds.ts";
+import { markUnconfirmed } from "../../../storage/start-marks.ts";
 import { NodeMeta } from "../../../storage/node-meta.ts";
 import type { SnapshotHead, SnapshotInfo } from "../../../storage/snapshots/snapshot-store.ts";
 import { openSnapshotFile, ownerIn, writeRows } from "../../../cli/storage/snapshot-file.ts";
@@ -87,7 +88,7 @@ export function restore(options: RestoreOptions, formerOwner: LogOwner | null): 
       const info = make(dataDir, (dir) => {
         const mark = missingMark(kv.downgradeMark, head, source.rows());
         writeClockFile(dir, owner.node, head.clock);
-        return write(dir, owner, head, rows, mark);
+        return write(dir, owner, head, rows, mark, goesBack);
       });
       return {
         owner,
@@ -219,6 +220,7 @@ function write(
   head: SnapshotHead,
   rows: Iterable<Mutation>,
   mark: DowngradeMark | undefined,
+  goesBack: boolean,
 ): SnapshotInfo {
   return closing(openStores(dataDir, owner), (stores) => {
     const { database } = stores.sql;
@@ -228,6 +230,7 @@ function write(
     stores.sql.transact(true, () => {
       writeKinds(new NodeMeta(database), { log: "sqlite", base: "sqlite" });
       clocks.save(owner.node, head.clock);
+      markUnconfirmed(database, goesBack);
     });
     return writeRows(beginMarked(stores.snapshots, head, mark), rows);
   });

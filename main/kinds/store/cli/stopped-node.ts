@@ -8,7 +8,12 @@ import { RealDisk } from "../../../storage/disk/real-disk.ts";
 import { assertLogIsThere } from "../../../storage/log-directory.ts";
 import { segmentPlaces } from "../../../storage/log/file-scan.ts";
 import type { LogOwner } from "../../../storage/log/transaction-log.ts";
-import { databasePath, nodeFormatVersion, openNodeDatabase } from "../../../storage/node-database.ts";
+import {
+  databasePath,
+  nodeFormatVersion,
+  openNodeDatabase,
+  unconfirmedFormatVersion,
+} from "../../../storage/node-database.ts";
 import { foundKinds, readKinds, type Stores, storesOf } from "../../../storage/node-kinds.ts";
 import { NodeMeta } from "../../../storage/node-meta.ts";
 import { NodeSql } from "../../../storage/node-sql.ts";
@@ -57,7 +62,7 @@ function assertStoreFormat(dataDir: string): void {
     throw new Error(
       `${dataDir} belongs to a node of kind ${kind}, which can take a snapshot only while it runs: name its address with --url.`,
     );
-  if (format === nodeFormatVersion) return;
+  if (format === nodeFormatVersion || format === unconfirmedFormatVersion) return;
   throw new Error(
     `${databasePath(dataDir)} has format ${String(format)}, an old one: start its node once with this Lightcone.`,
   );

@@ -2,7 +2,12 @@
 import type { NodeId } from "../../../../shared/ids.ts";
 import { Schema } from "../../../../shared/node/tables/schema.ts";
 import type { Claim } from "../../../../shared/kinds/store/membership/types.ts";
-import { keptOnRebuild, markOfLoss } from "../../../../shared/kinds/store/replica/durable.ts";
+import {
+  keptOnRebuild,
+  lastPurgeIn,
+  markOfLoss,
+  mustAskPeers,
+} from "../../../../shared/kinds/store/replica/durable.ts";
 import { isMemberName } from "../../../../shared/kinds/store/strong/rows.ts";
 import { builtInModules } from "../../../../shared/kinds/store/tables/modules.ts";
 import { belongsToRaft } from "../../../../shared/kinds/store/tables/modules/strong.ts";
@@ -36,7 +41,9 @@ export const storeRefill = (node: NodeId, seeds: readonly string[]): RefillRules
     const modules = new Set(Array.from(tables.rowsBeside(["kv", "node"]), ({ module }) => module));
     return [...modules].filter((module) => !belongsToRaft(module)).sort();
   },
+  lastPurgeIn,
   keptOnRebuild,
+  mustAskPeers,
   markOfLoss,
   // A vote may be among the lost transactions, so the node becomes a new member of its Raft groups.
   isVoidAfterLoss: isMemberName,

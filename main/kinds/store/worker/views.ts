@@ -214,6 +214,8 @@ const startOf = (report: StartReport, node: string) => ({
   new_name: report.needsNewName,
   refill: report.needsRefill,
   old_keys: report.oldKeys ?? null,
+  ...(report.isPurgeAssumed && { purge_assumed: true }),
+  ...(report.mayLackWrites && { may_lack_writes: true }),
   message: describeStart(report, node),
 });
 

@@ -6,7 +6,7 @@
  * Rows are the core's own objects, never copies.
  *
  * Tables: `kv.keys`: key to KeyState, with its provenance; `kv.hints`: "target key" to Hint; `node.self`: incarnation,
- * members, topology, broadcast, ring, purges, and the marks `aside`, `rebuild` and `refill`.
+ * members, topology, broadcast, ring, purges, and the marks `aside`, `rebuild` and `refill`; `node.held`: id to HeldRow.
  * Reducers and Raft make mutations themselves.
  */
 import type { BroadcastState } from "../broadcast/types.ts";
@@ -14,7 +14,7 @@ import type { KeyState } from "../../../clock/dotted.ts";
 import type { Key, NodeId } from "../../../ids.ts";
 import type { Claim } from "../membership/types.ts";
 import type { TopologyRecord } from "../replication/rebalance/records.ts";
-import type { Hint, MissedState, OperationLogItem, PurgedKey } from "../replication/types.ts";
+import type { HeldRow, Hint, MissedState, OperationLogItem, PurgedKey } from "../replication/types.ts";
 import { belongsToRaft } from "../tables/modules/strong.ts";
 import type { Tables } from "../../../node/tables/tables.ts";
 import type { LossCause, Mutation, Row } from "../../../node/tables/types.ts";
@@ -73,13 +73,15 @@ export function mutationOf(record: DurableRecord): Mutation {
       return { module: "node", table: "self", key: "refill", row: record.mark && asRow(record.mark) };
     case "quarantine":
       return { module: "node", table: "self", key: "aside", row: record.upTo ?? undefined };
+    case "released":
+      return { module: "node", table: "held", key: record.id, row: undefined };
     case "rebuild-begun":
       return { ...rebuildMark, row: undefined };
   }
 }
 
 /** The state with which the core starts. `broadcast` is lost together with the clock. */
-export function restoredFrom({ tables, clock, operations }: Disk): Restored {
+export function restoredFrom({ tables, clock, operations, isUnflushed }: Disk): Restored {
   const own = <Value>(key: string, otherwise: Value) =>
     (tables.row("node", "self", key) ?? otherwise) as unknown as Value;
   const quarantinedUpTo = own<number | null>("aside", null);
@@ -105,6 +107,8 @@ export function restoredFrom({ tables, clock, operations }: Disk): Restored {
     broadcast: clock === null ? null : own<BroadcastState | null>("broadcast", null),
     tables: tables.rowsBeside(["kv", "node"]),
     rebuild: own("rebuild", false),
+    ...(tables.size("node", "held") > 0 && { held: heldIn(tables) }),
+    ...(isUnflushed && { isUnflushed }),
   };
 }
 
@@ -114,27 +118,56 @@ function* purgedIn(tables: Tables): Generator<readonly [Key, PurgedKey]> {
 
 const rebuildMark: Mutation = { module: "node", table: "self", key: "rebuild", row: true };
 
+const heldIn = (tables: Tables): HeldRow[] =>
+  Array.from(tables.rows("node", "held"), ({ row }) => row as unknown as HeldRow);
+
 /**
- * The data with which a node continues when its keys are damaged but other nodes have them: everything about itself,
+ * The data with which a node continues after `rebuild`: everything about itself, its intact keys and hints as held rows,
  * and a mark that stays until its core has told the others. It must be the first transaction of the new log, so that a
  * crash after it changes nothing. Strong keys stay until a leader replaces them, but the node is a new member of Raft.
  */
-export const keptOnRebuild = (tables: Tables): Mutation[] => [
-  ...tables.rows("node", "self"),
-  ...tables.rowsBeside(["kv"]).filter((row) => belongsToRaft(row.module) && !isMemberName(row)),
-  rebuildMark,
-];
+export function* keptOnRebuild(tables: Tables, lastPurge = lastPurgeIn(tables)): Generator<Mutation> {
+  const quarantinedUpTo = (tables.row("node", "self", "aside") ?? -1) as number;
+  let count = 0;
+  const hold = (row: Omit<HeldRow, "id">): Mutation => {
+    const id = String(count++);
+    return { module: "node", table: "held", key: id, row: asRow({ ...row, id }) };
+  };
+  yield* tables.rows("node", "self");
+  yield* tables.rows("kv", "forgotten");
+  yield* tables.rowsBeside(["kv"]).filter((row) => belongsToRaft(row.module) && !isMemberName(row));
+  yield* heldIn(tables).map(hold);
+  for (const stored of tables.rows("kv", "keys")) {
+    const isQuarantined = (stored.from?.index ?? 0) <= quarantinedUpTo;
+    const state = stored.row as unknown as KeyState;
+    yield isQuarantined ? stored : hold({ key: stored.key as Key, state, lastPurge });
+  }
+  for (const { row } of tables.rows("kv", "hints")) {
+    const { key, state, ...hint } = row as unknown as Hint;
+    yield hold({ key, state, hint, lastPurge });
+  }
+  yield rebuildMark;
+}
+
+const refillIn = (tables: Tables): Restored["refill"] =>
+  tables.row("node", "self", "refill") as Restored["refill"];
 
 /**
- * The mark of a node that goes on with a part of its data, or an older state. `sound` is its last state without a gap.
- * Later purges count as missed, because a gap may have had the record that removed a key.
+ * The number of the last purge that the keys reflect. `sound` is the node's last state without a gap. Later purges count
+ * as missed, because a gap may have had the record that removed a key.
  */
-export function markOfLoss(cause: LossCause, sound: Tables): Mutation {
-  const earlier = sound.row("node", "self", "refill") as Restored["refill"];
+export function lastPurgeIn(sound: Tables): number {
   const purges = sound.row("node", "self", "purges") as unknown as Restored["purges"];
-  const lastPurge = earlier?.lastPurge ?? purges?.last ?? 0;
-  return mutationOf({ kind: "refill", mark: { ...earlier, cause, lastPurge } });
+  return refillIn(sound)?.lastPurge ?? purges?.last ?? 0;
 }
+
+/** The mark of a node that goes on with a part of its data, or an older state. */
+export const markOfLoss = (cause: LossCause, sound: Tables): Mutation =>
+  mutationOf({ kind: "refill", mark: { ...refillIn(sound), cause, lastPurge: lastPurgeIn(sound) } });
+
+/** True while the node has rows about which it must still ask its peers. */
+export const mustAskPeers = (tables: Tables): boolean =>
+  refillIn(tables)?.lastPurge !== undefined || tables.size("node", "held") > 0;
 
 /** A generator, because the keys are read only once, when the core starts. */
 function* keysOf(tables: Tables, counts: (index: number) => boolean): Generator<readonly [Key, KeyState]> {

@@ -13,7 +13,7 @@
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { ReplicationEffects } from "../replication/effects.ts";
 import { hasData, isCounted, type TopologyRecord } from "../replication/rebalance/records.ts";
-import { aboutTopology } from "../replication/rebalance/topology-broadcast.ts";
+import { aboutTopology } from "../replication/rebalance/about.ts";
 import type { TopologyMessage } from "../replication/messages.ts";
 import { neededVotes } from "../strong/needed-votes.ts";
 import type { StrongStore } from "../strong/store.ts";

@@ -32,6 +32,9 @@ import { Placements } from "../replication/rebalance/placements.ts";
 import { Seeds } from "../replication/rebalance/seeds.ts";
 import { Quarantine } from "../replication/rebalance/quarantine.ts";
 import { PurgeHistory } from "../replication/rebalance/purge-history.ts";
+import { HeldRows } from "../replication/rebalance/held-rows.ts";
+import { ResyncWaits } from "../replication/rebalance/resync-waits.ts";
+import { Witnesses } from "../replication/rebalance/witnesses.ts";
 import { Start } from "../replication/rebalance/start.ts";
 import { decideStart } from "../replication/rebalance/start-decision.ts";
 import { Records } from "../replication/rebalance/records.ts";
@@ -92,7 +95,7 @@ export class Parts {
       provenanceOf: restored.provenanceOf,
       ...(restored.forgotten && { forgotten: restored.forgotten }),
     });
-    const memory = new Memory(node, this.store);
+    const memory = new Memory(node, this.store, (key) => held.has(key));
     this.memory = memory;
     this.operations = new OperationLog(node, restored.operations, config.skipsMessages !== true);
     const members = config.gossip ? restored.members : [];
@@ -115,6 +118,8 @@ export class Parts {
     this.view = view;
     const common = { node, config: replication, view, store: this.store };
     this.hints = new HintedHandoff({ ...common, restored: restored.hints });
+    const held: HeldRows = new HeldRows({ ...common, hints: this.hints, restored: restored.held ?? [] });
+    const { isUnflushed = false } = restored;
     const hasServed = restored.logIndex > 0 || this.store.all.size > 0;
     const unique = createRandom(config.seed + life)() * 2 ** 32;
     const writer = new Actor({
@@ -123,9 +128,10 @@ export class Parts {
       restored: restored.writer ?? null,
       names: restored.actors,
       unique,
-      // Without its clock, the node writes under a new name from the start. So all dots with the old name are from
-      // earlier lives.
-      counter: restored.clock === null && hasServed ? Infinity : (restored.clock?.[node] ?? 0),
+      // Without a reliable clock, the node writes under a new name from the start. So all dots with the old name are
+      // from earlier lives.
+      counter:
+        (restored.clock === null && hasServed) || isUnflushed ? Infinity : (restored.clock?.[node] ?? 0),
     });
     this.coordinator = new Coordinator({
       ...common,
@@ -148,37 +154,44 @@ export class Parts {
     this.seeds = new Seeds(otherSeeds, this.records, (seed) =>
       out.send({ node: null, address: seed }, { kind: "PING", sequence: 0, rumours: [] }, aboutMembership),
     );
-    const purges = new PurgeHistory(restored.purges);
+    const purges = new PurgeHistory(this.store.purgedKeys, restored.purges);
     const settings = { n: replication.n, virtualNodes: config.virtualNodes, w: replication.w };
     const { clock, rebuild: isEmptied = false, refill: mark, ring: recorded } = restored;
     const decision = decideStart(
-      { hasServed, hasClock: clock !== null, isEmptied, mark, ring: recorded },
+      {
+        hasServed,
+        hasClock: clock !== null,
+        isEmptied,
+        hasHeldRows: !held.isEmpty,
+        isUnflushed,
+        mark,
+        ring: recorded,
+      },
       settings,
     );
     const audience = () => this.topology.reachable;
-    this.start = new Start({ ...ring, quarantine, purges, writer, audience, decision, settings, recorded });
+    const witnesses = new Witnesses({ ...ring, purges, audience });
+    const recovery = { ...ring, quarantine, held, purges, witnesses, writer, audience };
+    this.start = new Start({ ...recovery, decision, settings, recorded });
     this.rebalancer = new Rebalancer({
-      ...ring,
+      ...recovery,
       handover: this.handover,
-      quarantine,
       missed,
-      purges,
       start: this.start,
-      writer,
+      waits: new ResyncWaits(node),
       disk: (unique >>> 0).toString(36),
       isAlone: !config.gossip || (seeds.every((seed) => seed === address) && members.length === 0),
       seeds: this.seeds,
       isClusterExisting: config.isClusterExisting === true && seeds.length > 0,
       hasServed,
       hasLost: decision.hasLost,
-      audience,
     });
     this.ages = new TombstoneAges(restored.ages ?? [], restored.logIndex, replication.tombstoneLifetime, now);
     const { provenanceOf } = restored;
     const ageOf = (key: Key) => this.ages.of(provenanceOf?.(key)?.index ?? Infinity);
     this.purge = new TombstonePurge({
       ...common,
-      hasHint: (key) => this.hints.has(key),
+      hasHint: (key) => this.hints.has(key) || held.has(key),
       missed,
       purges,
       now,

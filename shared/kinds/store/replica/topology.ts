@@ -139,6 +139,14 @@ export class LiveView implements ClusterView {
     return this.#parts.start.isAsking;
   }
 
+  holdsKeysBack(): boolean {
+    return this.#parts.start.holdsKeysBack;
+  }
+
+  awaitedBy(node: NodeId): readonly NodeId[] {
+    return this.#parts.rebalancer.awaitedBy(node);
+  }
+
   status(node: NodeId): Member["status"] | undefined {
     const { membership, records } = this.#parts;
     return membership.member(node)?.status ?? (records.hasPlace(node) ? "alive" : undefined);

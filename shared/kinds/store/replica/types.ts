@@ -22,7 +22,8 @@ import type {
   OperationLogItem,
   OperationOutcome,
   PurgedKey,
-  Purges,
+  HeldRow,
+  StoredPurges,
   Quorum,
   ReplicationConfig,
   ReplicationRecord,
@@ -194,7 +195,7 @@ export interface Restored {
   readonly provenanceOf?: (key: Key) => Provenance | undefined;
   /** For absent nodes: which tombstones were purged without them. */
   readonly missed?: MissedState | undefined;
-  readonly purges?: Purges | undefined;
+  readonly purges?: StoredPurges | undefined;
   /** The settings of the last life. */
   readonly ring?: RingSettings | undefined;
   readonly refill?: RefillMark | undefined;
@@ -216,4 +217,6 @@ export interface Restored {
    * absent, false.
    */
   readonly rebuild?: boolean;
+  readonly held?: readonly HeldRow[];
+  readonly isUnflushed?: boolean;
 }

@@ -288,7 +288,7 @@ export class Coordinator implements ReplicationPart {
       fx.rare.reached("a request waits for room on the ring");
       this.#early.add(start);
     } else if (coming.length > 0) {
-      const message = describePendingOwners(start, coming, this.#config.requestTimeout);
+      const message = describePendingOwners(start, coming, this.#config.requestTimeout, this.#view);
       this.#answer(fx, start, {
         ok: false,
         error: refusal("quorum_not_met", message, placement.owners),

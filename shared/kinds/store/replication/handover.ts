@@ -63,6 +63,7 @@ export class Handover implements ReplicationPart {
   /** By the node that joins, leaves or is rebuilt. */
   readonly #streams = new Map<NodeId, Stream>();
   #revision = -1;
+  #holdsKeysBack = false;
   #lastBatch = 0;
   /** Number of keys that this node has received so far. */
   received = 0;
@@ -159,7 +160,9 @@ export class Handover implements ReplicationPart {
   /** Updates the streams to the present moves. If the rings of a move have changed, its stream begins again. */
   #follow(): void {
     const { node, records, placements } = this.#options;
-    if (records.revision === this.#revision) return;
+    const holdsKeysBack = this.#options.view.holdsKeysBack?.() === true;
+    if (records.revision === this.#revision && holdsKeysBack === this.#holdsKeysBack) return;
+    this.#holdsKeysBack = holdsKeysBack;
     this.#revision = records.revision;
     const own = records.get(node);
     const isWhole = own !== undefined && hasData(own);
@@ -167,7 +170,7 @@ export class Handover implements ReplicationPart {
       isWhole
         ? isCollecting(other)
         : other !== own && own?.phase === "rebuilding" && other.phase === "rebuilding";
-    const served = this.#options.view.isAsking?.() === true ? [] : records.all.filter(isServed);
+    const served = holdsKeysBack ? [] : records.all.filter(isServed);
     const moves = new Map(served.map((each) => [each.node, each] as const));
     for (const mover of this.#streams.keys()) if (!moves.has(mover)) this.#streams.delete(mover);
     for (const [mover, record] of moves) {

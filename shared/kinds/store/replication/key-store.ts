@@ -216,8 +216,14 @@ export class KeyStore {
     this.#changed(key, stored, fx.now);
   }
 
-  get hasPurged(): boolean {
-    return this.#purged.size > 0;
+  /** Merges and logs a state that this node has had before, and had kept out of use. */
+  storeAgain(fx: ReplicationEffects, key: Key, state: KeyState, node: NodeId): void {
+    const from = { op: "repair", origin: node, replicas: [], reason: "quarantine" } as const;
+    this.replace(fx, key, this.merge(key, this.get(key), state), internal, from);
+  }
+
+  get purgedKeys(): Pick<PurgedTombstones, "checksum" | "areWithin"> {
+    return this.#purged;
   }
 
   /** The writes of `key` that are not known any more because all members agreed to purge them. */

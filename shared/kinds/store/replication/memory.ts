@@ -33,8 +33,11 @@ export class Memory {
   report: MemoryReport = { level: "free", contents: "", advice: "" };
   readonly #node: NodeId;
   readonly #store: KeyStore;
+  readonly #isHeld: (key: Key) => boolean;
 
-  constructor(node: NodeId, store: KeyStore) {
+  /** `isHeld`: the key has a held row (rebalance/held-rows), whose room a copy takes. */
+  constructor(node: NodeId, store: KeyStore, isHeld: (key: Key) => boolean = () => false) {
+    this.#isHeld = isHeld;
     this.#node = node;
     this.#store = store;
   }
@@ -63,7 +66,7 @@ export class Memory {
 
   /** Whether this state from another node may be merged. */
   takes(key: Key, { versions }: KeyState): boolean {
-    if (this.takesCopies) return true;
+    if (this.takesCopies || (this.#isHeld(key) && !this.#store.all.has(key))) return true;
     const { context } = this.#store.get(key);
     const hasNewValue = versions.some(({ dot, value }) => value !== null && !isSeen(dot, context));
     return !hasNewValue && this.#hasRoomFor(key);

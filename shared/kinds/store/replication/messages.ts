@@ -99,9 +99,11 @@ type HandoverMessage =
 /** Notes about nodes without which something was purged; see rebalance/missed-purges. */
 interface Notes {
   readonly missed?: Readonly<Record<string, number>>;
-  /** See rebalance/start. Nodes of 0.8.0 and earlier leave both out. */
+  /** See rebalance/witnesses. Nodes of 0.8.0 and earlier leave both out, and 0.9.0 an empty history. */
   readonly purges?: Purges;
   readonly hasGoneBack?: true;
+  /** See rebalance/resync-waits. Nodes of 0.9.0 and earlier leave it out. */
+  readonly awaits?: readonly NodeId[];
 }
 
 /** The sender is a member of Raft groups. Nodes of an older version leave this out. */

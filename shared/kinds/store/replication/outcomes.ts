@@ -17,7 +17,13 @@ import { respondents, type Pending } from "./pending.ts";
 import { describeQuorumFailure, quorumNote, refusal } from "./quorum.ts";
 import { isCut, sessionAfter } from "./session.ts";
 import { isMerged } from "./strategies/behaviours.ts";
-import type { ClientRequest, OperationErrorCode, OperationOutcome, OperationResult } from "./types.ts";
+import type {
+  ClientRequest,
+  ClusterView,
+  OperationErrorCode,
+  OperationOutcome,
+  OperationResult,
+} from "./types.ts";
 
 /** The operation was refused before anything was sent or stored, so it certainly did not happen. */
 export function refused(pending: Pending): OperationOutcome {
@@ -37,11 +43,15 @@ export function failure(pending: Pending, code: OperationErrorCode, message: str
   return { ok: false, error: { code, message, definite, replicas: placement.owners, successful, failed } };
 }
 
-export function tooFewReached(pending: Pending, needed = pending.needed): OperationOutcome {
+export function tooFewReached(
+  pending: Pending,
+  needed = pending.needed,
+  view?: ClusterView,
+): OperationOutcome {
   return failure(
     pending,
     "quorum_not_met",
-    describeQuorumFailure(pending, needed, pending.request.op === "get"),
+    describeQuorumFailure(pending, needed, pending.request.op === "get", view),
   );
 }
 
@@ -52,6 +62,7 @@ export function timedOut(
   needed: number,
   what: string,
   waited: number,
+  causes = "",
 ): OperationOutcome {
   const { op } = pending.request;
   const rest =
@@ -61,7 +72,7 @@ export function timedOut(
   return failure(
     pending,
     "timed_out",
-    `The ${op} had ${count} of ${needed} ${what} within ${waited} ms: ${rest}`,
+    `The ${op} had ${count} of ${needed} ${what} within ${waited} ms: ${rest}${causes}`,
   );
 }
 

@@ -81,7 +81,7 @@ interface Batch {
 }
 
 export interface PurgeOptions extends PartOptions {
-  /** Whether this node keeps a hint for the key, for any owner. */
+  /** Whether this node keeps a hint for the key, for any owner, or holds a row of it back. */
   readonly hasHint: (key: Key) => boolean;
   readonly missed: MissedPurges;
   readonly purges: PurgeHistory;
@@ -304,6 +304,7 @@ export class TombstonePurge implements ReplicationPart {
     this.#options.missed.recordPurge(fx);
     if (purgeKind === "reap") this.#reap(fx, keys);
     else this.#prune(fx, keys);
+    this.#options.purges.save(fx);
   }
 
   #reap(fx: ReplicationEffects, keys: readonly Key[]): void {

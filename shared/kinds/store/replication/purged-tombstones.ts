@@ -11,7 +11,7 @@
  * The newest keys are kept on the disk. A session that refers to an older one must begin again.
  */
 import type { Stamp } from "../../../clock/hybrid.ts";
-import { emptyClock, merge, type VectorClock } from "../../../clock/vector-clock.ts";
+import { descends, emptyClock, merge, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { Key } from "../../../ids.ts";
 import type { ReplicationEffects } from "./effects.ts";
 import type { PurgedKey } from "./types.ts";
@@ -19,15 +19,19 @@ import type { PurgedKey } from "./types.ts";
 const keysMax = 10_000;
 
 export class PurgedTombstones {
+  /** The sum of all counters, in 32 bits. A purge changes it. */
+  checksum = 0;
   /** In the order in which the keys were purged. */
   readonly #keys: Map<Key, PurgedKey>;
 
   constructor(restored: Iterable<readonly [Key, PurgedKey]>) {
     this.#keys = new Map(restored);
+    for (const { context } of this.#keys.values()) this.#count(context, 1);
   }
 
-  get size(): number {
-    return this.#keys.size;
+  /** Whether `writes` covers all purged writes that are remembered. */
+  areWithin(writes: VectorClock): boolean {
+    return this.#keys.values().every(({ context }) => descends(writes, context));
   }
 
   stamps(): Iterable<Stamp> {
@@ -37,11 +41,14 @@ export class PurgedTombstones {
   /** Adds the writes of `key` that `context` covers. `latest`: the latest stamp of the purged state. */
   add(fx: Pick<ReplicationEffects, "record">, key: Key, context: VectorClock, { at, tick }: Stamp): void {
     const row = { context: merge(this.of(key), context), at, tick };
+    this.#count(this.of(key), -1);
+    this.#count(row.context, 1);
     this.#keys.delete(key);
     this.#keys.set(key, row);
     fx.record({ kind: "forgotten", key, row });
     if (this.#keys.size <= keysMax) return;
     for (const oldest of this.#keys.keys()) {
+      this.#count(this.of(oldest), -1);
       this.#keys.delete(oldest);
       fx.record({ kind: "forgotten", key: oldest, row: null });
       return;
@@ -50,5 +57,9 @@ export class PurgedTombstones {
 
   of(key: Key): VectorClock {
     return this.#keys.get(key)?.context ?? emptyClock;
+  }
+
+  #count(context: VectorClock, sign: 1 | -1): void {
+    for (const counter of Object.values(context)) this.checksum = (this.checksum + sign * (counter | 0)) | 0;
   }
 }

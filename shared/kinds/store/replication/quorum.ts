@@ -2,10 +2,11 @@
 import { listed } from "../../../text/listed.ts";
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId } from "../../../ids.ts";
+import { isActive } from "../membership/claims.ts";
 import type { NotedFields } from "./effects.ts";
 import { respondents, type OperationStart, type Pending } from "./pending.ts";
 import { contextSeen } from "./session.ts";
-import type { ClientRequest, OperationError, OperationErrorCode, Quorum } from "./types.ts";
+import type { ClientRequest, ClusterView, OperationError, OperationErrorCode, Quorum } from "./types.ts";
 
 /**
  * A client may have read from a node that this one has not heard of for a while. But no node gets this many events
@@ -77,8 +78,28 @@ function isPlausible(context: VectorClock, heard: VectorClock): boolean {
   return Object.keys(context).length <= contextNodesMax;
 }
 
-/** Explains why an operation was given up: there are too few owners, or too few can be reached. */
-export function describeQuorumFailure(pending: Pending, needed: number, isDefinite: boolean): string {
+/** The owners that run, but respond to no reads. */
+const resyncingOwners = ({ placement }: OperationStart, view: ClusterView): NodeId[] =>
+  placement.rebuilding?.filter((node) => isActive(view.status(node) ?? "alive")) ?? [];
+
+function describeResync(node: NodeId, view: ClusterView): string {
+  const awaited = view.awaitedBy?.(node) ?? [];
+  return `${node} is resyncing${awaited.length === 0 ? "" : ` and waits for ${listed(awaited)}`}`;
+}
+
+/** One sentence for each owner that a read could not use, to follow another sentence. */
+export const describeResyncs = (read: OperationStart, view: ClusterView): string =>
+  resyncingOwners(read, view)
+    .map((node) => ` ${describeResync(node, view)}.`)
+    .join("");
+
+/** Explains why an operation was given up: there are too few owners, or too few can be reached. A read gives its `view`. */
+export function describeQuorumFailure(
+  pending: Pending,
+  needed: number,
+  isDefinite: boolean,
+  view?: ClusterView,
+): string {
   const { request, placement, quorum, isSloppy, failed } = pending;
   const { op } = request;
   const what = op === "get" ? `${needed} replies (r)` : `${needed} durable copies (w)`;
@@ -86,6 +107,15 @@ export function describeQuorumFailure(pending: Pending, needed: number, isDefini
     return `A ${op} needs ${what}, but there is room for only ${placement.owners.length} of ${quorum.n} replicas: add nodes or ask for a smaller quorum.`;
   }
   const successful = respondents(pending);
+  const resyncing = view === undefined ? [] : resyncingOwners(pending, view);
+  if (resyncing.length > 0) {
+    const unreachable = failed.filter((node) => !resyncing.includes(node));
+    const causes = [
+      ...resyncing.map((node) => describeResync(node, view!)),
+      ...(unreachable.length > 0 ? [`${listed(unreachable)} cannot be reached`] : []),
+    ];
+    return `A ${op} needs ${what}, but ${causes.join(", and ")}: try again later or ask for a smaller quorum.`;
+  }
   const answered = successful.length === 0 ? "" : `only ${listed(successful)} answered and `;
   const instead = isSloppy ? ", and too few nodes can stand in for them" : "";
   const effect = isDefinite ? "" : " It may have happened.";
@@ -100,13 +130,20 @@ export function describeUncheckedRetry(asked: Pending): string {
 
 /** Explains why a request was given up that waited until other nodes had their place or their data. */
 export function describePendingOwners(
-  { request: { op }, quorum }: OperationStart,
-  coming: readonly NodeId[],
+  start: OperationStart,
+  awaited: readonly NodeId[],
   waited: number,
+  view: ClusterView,
 ): string {
+  const { op } = start.request;
+  const { quorum } = start;
   const what = op === "get" ? `${quorum.r} replies (r)` : `${quorum.w} durable copies (w)`;
+  const coming = awaited.filter((node) => isActive(view.status(node) ?? "alive"));
+  if (coming.length === 0)
+    return `A ${op} needs ${what}, but ${listed(awaited)} cannot be reached: try again later or ask for a smaller quorum.`;
+  const causes = op === "get" ? describeResyncs(start, view) : "";
   const are = coming.length === 1 ? "is" : "are";
-  return `A ${op} needs ${what}, but ${listed(coming)} ${are} still entering the ring or being refilled after ${waited} ms: try again in a moment, or ask for a smaller quorum.`;
+  return `A ${op} needs ${what}, but ${listed(coming)} ${are} still entering the ring or being refilled after ${waited} ms: try again in a moment, or ask for a smaller quorum.${causes}`;
 }
 
 /** For a lab: the field `quorum` of the answer to this operation (../trace/names.ts). */

@@ -31,6 +31,7 @@ import {
   PendingList,
   recordAck,
 } from "./pending.ts";
+import { describeResyncs } from "./quorum.ts";
 import { isReachable, fallbacksLeft } from "./reach.ts";
 import { type Answer, repairAnswer } from "./read-repair.ts";
 import { sessionAllows } from "./session.ts";
@@ -85,7 +86,7 @@ export class ReadPath {
     if (isQuorumImpossible(read, atLeast - fallbacks)) {
       fx.rare.reached("a request refused for want of owners");
       if (isForWrite) this.#resumeWrite(fx, read);
-      else answer(fx, read, tooFewReached(read, atLeast));
+      else answer(fx, read, tooFewReached(read, atLeast, view));
       return;
     }
     this.#reads.add(read);
@@ -259,7 +260,7 @@ export class ReadPath {
     }
     if (isQuorumImpossible(read, atLeast)) {
       this.#early.delete(read);
-      answer(fx, read, tooFewReached(read, atLeast));
+      answer(fx, read, tooFewReached(read, atLeast, this.#options.view));
       return;
     }
     if (answerCount(read) < read.needed || !this.#isAllowed(fx, read)) return;
@@ -363,7 +364,14 @@ export class ReadPath {
     const holders = answers.filter((each) => !this.#isBehindChosen(read, each)).length;
     const outcome = chosen
       ? timedOut(read, holders, holdersNeeded, "owners that hold what it found", requestTimeout)
-      : timedOut(read, answerCount(read), needed, "replies (r)", requestTimeout);
+      : timedOut(
+          read,
+          answerCount(read),
+          needed,
+          "replies (r)",
+          requestTimeout,
+          describeResyncs(read, this.#options.view),
+        );
     answer(fx, read, outcome);
   }
 

@@ -168,6 +168,22 @@ export interface Hint {
   readonly expires: TimeMs;
 }
 
+/** An intact key or hint of a damaged log (rebalance/held-rows). */
+export interface HeldRow {
+  /** Its name in its table. After repeated damage, a key may have several rows. */
+  readonly id: string;
+  readonly key: Key;
+  readonly state: KeyState;
+  readonly hint?: Pick<Hint, "target" | "expires">;
+  /** The number of the last purge before the damage. */
+  readonly lastPurge: number;
+}
+
+/** The purge history on the disk. 0.9.0 leaves the checksum of the purged keys out. */
+export interface StoredPurges extends Purges {
+  readonly checksum?: number;
+}
+
 /** Data that replication stores on the disk besides the log. */
 export type ReplicationRecord =
   /** Replaces the hint for the same target and key. */
@@ -190,7 +206,9 @@ export type ReplicationRecord =
   | { readonly kind: "ages"; readonly ages: readonly LogAge[] }
   /** Replaces the notes about deletions that were purged without absent nodes. */
   | { readonly kind: "missed"; readonly state: MissedState }
-  | { readonly kind: "purges"; readonly purges: Purges }
+  | { readonly kind: "purges"; readonly purges: StoredPurges }
+  /** A held row was taken back or dropped. */
+  | { readonly kind: "released"; readonly id: string }
   /** The settings with which this node runs. */
   | { readonly kind: "ring"; readonly settings: RingSettings }
   | { readonly kind: "refill"; readonly mark: RefillMark | undefined }
@@ -272,6 +290,10 @@ export interface ClusterView {
   isJoining?(): boolean;
   /** True while this node asks whether it has missed a purge (rebalance/start). It uses none of its keys meanwhile. */
   isAsking?(): boolean;
+  /** True while this node may still take back keys that it owns, so that a resync from it would be incomplete. */
+  holdsKeysBack?(): boolean;
+  /** The peers for which the resync of `node` is known to wait. */
+  awaitedBy?(node: NodeId): readonly NodeId[];
   /** True while no known node has data, and this one waits for its seeds. Owners without data then coordinate writes. */
   isWithoutCluster?(): boolean;
 }

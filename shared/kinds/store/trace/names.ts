@@ -135,6 +135,8 @@ export const storeEvents = {
     waitingFor: optional(texts),
     /** Whether `about` owns keys now, as far as this node knows. */
     isOnRing: optional(boolean),
+    /** The resync has found no other replica for some of the node's ranges. */
+    isPartial: optional(boolean),
   },
   /** op internal: tombstones that every member has agreed to forget. */
   reaped: { keys: texts },
@@ -155,10 +157,18 @@ export const storeEvents = {
   "old-data": { keys: number, became: text, ...holdings },
   /**
    * op internal: the node's folder is not what its name or its place on the ring assume. The `reasons` are rebuild,
-   * truncate, salvage, restore, lost clock and changed ring. `oldKeys` are held back until it has asked its peers about
-   * purges. A second event then says whether they are kept or set aside.
+   * truncate, salvage, restore, lost clock, unflushed and changed ring. `oldKeys` are held back until it has asked its
+   * peers about purges. Further events say whether they are kept or set aside. `isPurgeAssumed`: no peer was able to
+   * report purges. `mayLackWrites`: some keys had no other replica to resync from.
    */
-  "start-decision": { reasons: texts, needsNewName: boolean, needsRefill: boolean, oldKeys: optional(text) },
+  "start-decision": {
+    reasons: texts,
+    needsNewName: boolean,
+    needsRefill: boolean,
+    oldKeys: optional(text),
+    isPurgeAssumed: optional(boolean),
+    mayLackWrites: optional(boolean),
+  },
   /** op internal: these nodes were removed or lost their data. Writes that only they had acknowledged are gone. */
   "may-be-lost": { nodes: texts },
   /** op internal: the write of a node that had lost its memory got a new dot, under the node's new name. */

@@ -8,6 +8,7 @@ const causes: Readonly<Record<string, string>> = {
   salvage: "with gaps in its log",
   restore: "from a backup",
   "lost clock": "without its clock",
+  unflushed: "after an unclean shutdown with --sync off",
   "changed ring": "with another --n or --virtual-nodes",
 };
 
@@ -17,14 +18,29 @@ const outcomes: Readonly<Record<string, string>> = {
   "set aside": " It had missed a purge, and has set aside the keys that may have been deleted.",
 };
 
+const assumedPurge =
+  " Its peers run 0.8.0 or earlier and cannot report purges, so it assumes that it has missed one. Writes that only it had are in set-aside/.";
+const withoutReplica =
+  " Some of its keys had no other replica to resync from, so it serves its own intact rows: recent writes or deletes may be missing.";
+
 export function describeStart(
-  { reasons = [], needsNewName, needsRefill, oldKeys = "" }: Partial<StoreEventDetails["start-decision"]>,
+  {
+    reasons = [],
+    needsNewName,
+    needsRefill,
+    oldKeys = "",
+    isPurgeAssumed,
+    mayLackWrites,
+  }: Partial<StoreEventDetails["start-decision"]>,
   node: string,
 ): string {
-  const how = listed(reasons.map((reason) => causes[reason] ?? reason));
+  const how =
+    reasons.length === 0 ? "with outdated data" : listed(reasons.map((reason) => causes[reason] ?? reason));
   const needs = [
     ...(needsNewName ? ["a new name for its writes"] : []),
     ...(needsRefill ? ["a refill before it answers reads"] : []),
   ];
-  return `${node} started ${how}, which calls for ${listed(needs)}.${outcomes[oldKeys] ?? ""}`;
+  const consequence = needs.length === 0 ? "" : `, which calls for ${listed(needs)}`;
+  const outcome = isPurgeAssumed && oldKeys === "set aside" ? assumedPurge : (outcomes[oldKeys] ?? "");
+  return `${node} started ${how}${consequence}.${outcome}${mayLackWrites ? withoutReplica : ""}`;
 }

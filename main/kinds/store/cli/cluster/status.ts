@@ -82,6 +82,7 @@ async function look(client: NodeClient) {
     problems,
     warnings: [
       ...missingReplicas(members.length, quorum),
+      ...members.flatMap(({ start }) => (isWarning(start) ? start!.message : [])),
       ...nearlyFullNodes(members),
       ...awaitedCleanup(members),
       ...groups.flatMap(({ group, voters, left_voters }) =>
@@ -119,6 +120,8 @@ async function statusOf(client: NodeClient, node: string): Promise<Omit<Room, "n
   const { memory = null, keys_awaiting_cleanup = null, start } = body.node_id === node ? body : {};
   return { memory, keys_awaiting_cleanup, ...(start && { start }) };
 }
+
+const isWarning = (start: Start["start"]): boolean => start?.may_lack_writes ?? start?.purge_assumed ?? false;
 
 function problemsOf(
   { node_id: node, address, status, phase, ready, reasons }: Member,
@@ -162,7 +165,7 @@ function linesOf(result: Awaited<ReturnType<typeof look>>): string[] {
         ? []
         : [`${leader} leads Raft group ${group}, in which ${listed(present)} can vote.`];
     }),
-    ...members.flatMap(({ start }) => start?.message ?? []),
+    ...members.flatMap(({ start }) => (isWarning(start) ? [] : (start?.message ?? []))),
     ...lossesIn(result),
     ...result.warnings,
     ...(problems.length === 0 ? ["The cluster is healthy."] : problems),

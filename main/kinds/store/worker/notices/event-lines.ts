@@ -36,9 +36,13 @@ const table: { readonly [Name in keyof Details]?: (detail: Details[Name], self: 
     was === "suspect" || was === "dead"
       ? { subject: "refute", text: `Another node could not reach ${self}, and reported it as ${was}.` }
       : null,
-  move: ({ about, kind, phase }) =>
+  move: ({ about, kind, phase, isPartial }) =>
     phase === "done" && kind !== "join"
-      ? { subject: `move ${about}`, text: `${about} ${finished[kind]}.`, isInfo: true }
+      ? {
+          subject: `move ${about}`,
+          text: `${about} ${isPartial ? "serves again, without a complete resync" : finished[kind]}.`,
+          isInfo: true,
+        }
       : null,
   "leave-progress": ({ unsent, keys, waitingFor }, self) => ({
     subject: "leave",

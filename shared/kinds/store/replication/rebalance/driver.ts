@@ -31,6 +31,8 @@ export interface MoveDriverOptions extends RebalanceOptions {
   readonly broadcast: TopologyBroadcast;
   /** True when there are no other nodes to look for, or when the search for them is over. */
   readonly hasSearched: () => boolean;
+  /** True when this life has exchanged records with another node, and so knows whether it has missed a purge. */
+  readonly hasExchanged: () => boolean;
   readonly raise: (fx: ReplicationEffects, phase: Phase, about: NodeId) => void;
 }
 
@@ -128,10 +130,13 @@ export class MoveDriver {
       isReachable(view, node, each),
     );
     const former = phase === "rebuilding" ? this.#options.start.formerOwners(hasAgreed) : [];
-    const { isEnough, missing } = former.length === 0 ? agreement : { isEnough: false, missing: former };
+    const mayEnd = phase === "rebuilding" && former.length === 0 && agreement.isEnough;
+    const required = mayEnd ? this.#options.start.awaitedSuppliers : former;
+    const { isEnough, missing } = required.length === 0 ? agreement : { isEnough: false, missing: required };
     if (!isEnough) move.waitUntil = Infinity;
     else if (move.waitUntil === Infinity) move.waitUntil = fx.now + config.requestTimeout;
-    const isReady = missing.length === 0 || (isEnough && fx.now >= move.waitUntil);
+    const mayBringOldKeys = phase === "joining" && record.holds === "all" && !this.#options.hasExchanged();
+    const isReady = missing.length === 0 || (isEnough && fx.now >= move.waitUntil && !mayBringOldKeys);
     const ahead = isCollector ? this.#ahead(move) : [];
     // Nodes that bootstrap a cluster wait for each other, and the last node of a cluster has no node to which it could
     // leave its keys.
@@ -220,7 +225,9 @@ export class MoveDriver {
     if (progress.phase === phase && progress.waitingFor?.join() === waitingFor.join()) return;
     const keys = progress.about === node ? { keys: handover.received } : {};
     move.progress = { ...progress, phase, epoch: records.epoch, ...keys, waitingFor };
-    fx.local("move", internal, { ...move.progress, isOnRing: isCounted(records.get(progress.about)!) });
+    const isOnRing = isCounted(records.get(progress.about)!);
+    const isPartial = progress.kind === "rebuild" && this.#options.start.report?.mayLackWrites;
+    fx.local("move", internal, { ...move.progress, isOnRing, ...(isPartial && { isPartial }) });
   }
 
   /**

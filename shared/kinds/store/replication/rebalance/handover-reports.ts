@@ -54,7 +54,7 @@ export class HandoverReports {
 
   /** Sends all messages that are due. */
   tick(fx: ReplicationEffects): void {
-    const { records, handover, placements, view, node, config, missed } = this.#options;
+    const { records, handover, placements, view, node, config, missed, purges } = this.#options;
     if (this.#reports.size === 0 && records.unfinished.length === 0) return;
     for (const about of this.#reports.keys()) {
       const record = records.get(about);
@@ -84,6 +84,7 @@ export class HandoverReports {
         epoch: records.epoch,
         records: records.all,
         ...missed.wireFields,
+        purges: purges.known,
       } as const;
       fx.send(by, message, internal);
     }

@@ -9,6 +9,9 @@ import type { Records } from "./records.ts";
 import type { Seeds } from "./seeds.ts";
 import type { PurgeHistory } from "./purge-history.ts";
 import type { Start } from "./start.ts";
+import type { ResyncWaits } from "./resync-waits.ts";
+import type { Witnesses } from "./witnesses.ts";
+import type { HeldRows } from "./held-rows.ts";
 import type { Quarantine } from "./quarantine.ts";
 
 export interface RebalanceOptions extends PartOptions {
@@ -20,6 +23,9 @@ export interface RebalanceOptions extends PartOptions {
   readonly missed: MissedPurges;
   readonly purges: PurgeHistory;
   readonly start: Start;
+  readonly witnesses: Witnesses;
+  readonly held: HeldRows;
+  readonly waits: ResyncWaits;
   readonly writer: Actor;
   /** A name for this node's disk, used if the disk is new. */
   readonly disk: string;

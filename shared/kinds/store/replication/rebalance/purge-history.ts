@@ -10,15 +10,30 @@
 import type { KeyState } from "../../../../clock/dotted.ts";
 import { emptyClock, merge, type VectorClock } from "../../../../clock/vector-clock.ts";
 import type { ReplicationEffects } from "../effects.ts";
-import type { Purges } from "../types.ts";
+import type { KeyStore } from "../key-store.ts";
+import type { Purges, StoredPurges } from "../types.ts";
 
 const noPurges: Purges = { last: 0, lastUnlisted: 0, writes: emptyClock };
 
 export class PurgeHistory {
+  readonly #purged: KeyStore["purgedKeys"];
   #known: Purges;
+  #checksum: number | undefined;
 
-  constructor(restored: Purges = noPurges) {
-    this.#known = restored;
+  constructor(purged: KeyStore["purgedKeys"], { checksum, ...known }: StoredPurges = noPurges) {
+    this.#purged = purged;
+    this.#known = known;
+    this.#checksum = checksum;
+  }
+
+  get known(): Purges {
+    return this.#known;
+  }
+
+  /** True when keys on this disk were purged without this history: by 0.8.0 or earlier, also after a rollback. */
+  get isBehindDisk(): boolean {
+    if (this.#checksum === undefined) return !this.#purged.areWithin(this.#known.writes);
+    return this.#checksum !== this.#purged.checksum;
   }
 
   get last(): number {
@@ -50,7 +65,13 @@ export class PurgeHistory {
       lastUnlisted: Math.max(lastUnlisted, received.lastUnlisted),
       writes: merge(writes, received.writes),
     };
-    fx.record({ kind: "purges", purges: this.#known });
+    this.save(fx);
+  }
+
+  /** Must also be called after this node has purged keys. */
+  save(fx: ReplicationEffects): void {
+    this.#checksum = this.#purged.checksum;
+    fx.record({ kind: "purges", purges: { ...this.#known, checksum: this.#checksum } });
   }
 
   /** False when the purges after the one numbered `since` cannot have been about this key. */

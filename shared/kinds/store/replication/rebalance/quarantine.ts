@@ -7,8 +7,8 @@
  * comes back, because it may hold an acknowledged write that the others lack, for example when a whole cluster was
  * stopped node by node. Otherwise it may hold keys that all others have deleted and purged, and a merge would bring
  * them back. So it joins as if it held nothing: the data on its disk is quarantined, and is neither read nor sent. When
- * the node has entered a cluster and got its keys from the owners, the data is dropped. If there is no cluster any more
- * and the node bootstraps one, this data is all that is left, so it is taken back.
+ * the node has entered a cluster and got its keys from the owners, the data is dropped. A key is taken back if none of its
+ * other owners is left to send it, and so is all data if there is no cluster any more and the node bootstraps one.
  *
  * No row is moved for that: one durable mark says up to which log entry the rows are quarantined, and later rows
  * count. So no crash brings the data back, however much of it has already been dropped.
@@ -72,10 +72,20 @@ export class Quarantine {
     fx.rare.reached("what a node held was set aside");
     this.#trace(fx, "set aside");
     // The mark covers all rows so far, so the others are logged again.
-    for (const [key, state] of kept) {
-      const from = { op: "repair", origin: this.#node, replicas: [], reason: "quarantine" } as const;
-      this.#store.replace(fx, key, state, internal, from);
+    for (const [key, state] of kept) this.#store.storeAgain(fx, key, state, this.#node);
+  }
+
+  /** Takes back the keys that no other node can supply. Returns whether there were any. */
+  restoreLastCopies(fx: ReplicationEffects, isLastCopy: (key: Key) => boolean): boolean {
+    const last = [...this.#keys].filter(([key]) => isLastCopy(key));
+    if (last.length === this.#keys.size) this.restore(fx);
+    else {
+      for (const [key, state] of last) {
+        this.#keys.delete(key);
+        this.#store.storeAgain(fx, key, state, this.#node);
+      }
     }
+    return last.length > 0;
   }
 
   /** Takes the data back, because no other node has any. */

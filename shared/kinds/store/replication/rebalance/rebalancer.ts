@@ -48,7 +48,8 @@ import {
   recordIn,
   type TopologyRecord,
 } from "./records.ts";
-import { aboutTopology, TopologyBroadcast } from "./topology-broadcast.ts";
+import { aboutTopology } from "./about.ts";
+import { TopologyBroadcast } from "./topology-broadcast.ts";
 import { assertTransition, type Transition } from "./transitions.ts";
 import { HandoverReports } from "./handover-reports.ts";
 
@@ -83,6 +84,7 @@ export class Rebalancer implements ReplicationPart {
       ...options,
       broadcast,
       raise,
+      hasExchanged: () => this.#hasExchanged,
       hasSearched: () => this.#bootstrap.hasSearched || options.start.hasGoneBack,
     });
     this.#reports = new HandoverReports(options);
@@ -95,6 +97,7 @@ export class Rebalancer implements ReplicationPart {
       this.#driver.deadline,
       this.#reports.deadline,
       this.#options.quarantine.deadline,
+      this.#options.held.deadline,
     );
     return this.#orphans.size === 0 ? earliest : Math.min(earliest, ...this.#orphans.values());
   }
@@ -234,8 +237,10 @@ export class Rebalancer implements ReplicationPart {
   receive(fx: ReplicationEffects, from: NodeId, message: ReplicationMessage): void {
     const { records } = this.#options;
     const { epoch } = message as TopologyMessage;
-    if (message.kind === "TOPOLOGY" || message.kind === "TOPOLOGY_ACK")
-      this.#options.start.heard(fx, from, message);
+    if (message.kind === "TOPOLOGY" || message.kind === "TOPOLOGY_ACK") {
+      this.#options.witnesses.heard(fx, from, message);
+      this.#options.waits.heard(from, message.awaits);
+    }
     switch (message.kind) {
       case "TOPOLOGY":
         this.#learn(fx, message.records, message.missed);
@@ -251,6 +256,7 @@ export class Rebalancer implements ReplicationPart {
             epoch: records.epoch,
             ...this.#options.missed.wireFields,
             ...this.#options.start.wireFields,
+            ...this.#options.waits.wireFields,
             ...(records.unfinished.length > 0 && { handedOver: this.#options.handover.sent }),
             ...disksUnknownToSender(records.get(from), message.records),
           },
@@ -267,6 +273,7 @@ export class Rebalancer implements ReplicationPart {
       case "HANDOVER_DONE": {
         this.#learn(fx, message.records, message.missed);
         const { about, version, ring } = message;
+        this.#options.witnesses.handedOver(fx, from, message);
         this.#driver.agree(fx, from, message);
         fx.send(from, { kind: "HANDOVER_DONE_ACK", about, version, ring, epoch: records.epoch }, internal);
         this.#broadcast.noteEpoch(from, epoch);
@@ -283,25 +290,39 @@ export class Rebalancer implements ReplicationPart {
   }
 
   tick(fx: ReplicationEffects): void {
-    const { records, start } = this.#options;
+    const { records, start, held, waits, audience } = this.#options;
     this.#bootstrap.tick(fx.now);
     this.#adoptOrphans(fx);
-    if (start.isAsking && !this.#isLeaving)
+    if (start.hasOldKeys && !(start.isAsking && this.#isLeaving))
       start.checkOldKeys(
         fx,
         this.#transition,
         (node) => this.#broadcast.agrees(node),
         this.#bootstrap.isSearching,
       );
-    for (let before = -1; before !== records.revision && !start.isAsking;) {
+    for (let before = -1; before !== records.revision && !start.isAsking && !held.isReviewing;) {
       before = records.revision;
       if (!this.#isLeaving) this.#bootstrap.advance(fx);
       this.#abandoned.tick(fx);
       this.#driver.tick(fx);
     }
+    if (waits.update(fx.now, this.#awaited)) for (const other of audience()) this.#broadcast.ask(other);
     this.#broadcast.tick(fx);
     this.#reports.tick(fx);
     this.#options.quarantine.tick(fx);
+  }
+
+  /** The peers for which the resync of `node` is known to wait. */
+  awaitedBy(node: NodeId): readonly NodeId[] {
+    return this.#options.waits.of(node);
+  }
+
+  /** Null unless this node is resyncing. */
+  get #awaited(): readonly NodeId[] | null {
+    const { node, start } = this.#options;
+    if (this.#own?.phase !== "rebuilding") return null;
+    if (start.isAsking) return start.awaited;
+    return this.#driver.progress.find(({ about }) => about === node)?.waitingFor ?? [];
   }
 
   get #own(): TopologyRecord | undefined {
@@ -352,7 +373,8 @@ export class Rebalancer implements ReplicationPart {
     });
     this.#changed(fx);
     if (isOwn && isRefilled(this.#own!)) this.#refilled(fx);
-    if (isOwn && isRefilled(this.#own!) && reason !== "restart") this.#options.start.refilled(fx);
+    if (isOwn && isRefilled(this.#own!) && reason !== "restart")
+      this.#options.start.refilled(fx, known?.phase === "rebuilding");
     this.#broadcast.sendToAll();
   };
 
@@ -367,13 +389,13 @@ export class Rebalancer implements ReplicationPart {
   }
 
   /**
-   * The node counts now and has got its keys from the others. Data that was quarantined is dropped only if another node
+   * The node counts now and has got its keys from the others. A quarantined key is dropped only if another owner
    * had data to send.
    */
   #refilled(fx: ReplicationEffects): void {
-    const { node, records, quarantine, missed } = this.#options;
-    if (records.all.some((other) => other.node !== node && hasData(other))) quarantine.drop(fx);
-    else quarantine.restore(fx);
+    const { start, quarantine, missed } = this.#options;
+    if (quarantine.hasData) start.restoreLastCopies(fx);
+    quarantine.drop(fx);
     missed.markHandled(fx);
   }
 

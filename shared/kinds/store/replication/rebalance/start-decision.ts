@@ -29,14 +29,18 @@ export interface RefillMark {
 export interface FolderFacts {
   readonly hasServed: boolean;
   readonly hasClock: boolean;
-  /** True when the recovery mode `rebuild` has set all keys aside. */
+  /** True when the recovery mode `rebuild` has just taken all keys out of use. */
   readonly isEmptied: boolean;
+  /** True while some of these are still held back (./held-rows). */
+  readonly hasHeldRows?: boolean;
+  /** True when the node may have sent writes that a power cut has taken from its own disk. */
+  readonly isUnflushed?: boolean;
   readonly mark: RefillMark | undefined;
   /** Folders of 0.8.0 and earlier have none, and count as unchanged. */
   readonly ring: RingSettings | undefined;
 }
 
-type StartReason = LossCause | "rebuild" | "lost clock" | "changed ring";
+type StartReason = LossCause | "rebuild" | "lost clock" | "unflushed" | "changed ring";
 
 export interface StartDecision {
   /** Empty for an ordinary start. */
@@ -49,7 +53,7 @@ export interface StartDecision {
 }
 
 export function decideStart(folder: FolderFacts, settings: RingSettings): StartDecision {
-  const { ring = settings, isEmptied } = folder;
+  const { ring = settings, isEmptied, hasHeldRows = false, isUnflushed = false } = folder;
   const isChanged = ring.n !== settings.n || ring.virtualNodes !== settings.virtualNodes;
   const formerW = Math.min(ring.w, folder.mark?.formerW ?? Infinity);
   const mark = isChanged ? { formerRing: ring, ...folder.mark, formerW } : folder.mark;
@@ -57,9 +61,10 @@ export function decideStart(folder: FolderFacts, settings: RingSettings): StartD
   const hasLostClock = folder.hasServed && !folder.hasClock;
   const reasons: StartReason[] = [];
   if (mark?.cause !== undefined) reasons.push(mark.cause);
-  if (isEmptied) reasons.push("rebuild");
+  if (isEmptied || hasHeldRows) reasons.push("rebuild");
   if (hasLostClock) reasons.push("lost clock");
+  if (isUnflushed) reasons.push("unflushed");
   if (mark?.formerW !== undefined) reasons.push("changed ring");
   const needsRefill = hasLost || mark !== undefined;
-  return { reasons, needsNewName: hasLost || hasLostClock, needsRefill, hasLost, mark };
+  return { reasons, needsNewName: hasLost || hasLostClock || isUnflushed, needsRefill, hasLost, mark };
 }

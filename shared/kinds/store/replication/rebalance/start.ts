@@ -5,9 +5,10 @@
  * first exchanges records with them. Meanwhile it sends no keys, takes none, and agrees to no purge. If it has missed
  * no purge, it keeps all keys and merges. Otherwise it quarantines those that a purge may have removed.
  *
- * A witness is a peer that has answered, has its data, and has not gone back itself. A key is quarantined only if a
- * witness owns it, and so sends it again if it still exists. That is why a single node keeps its data, and so do nodes
- * that are restored together.
+ * A key is quarantined only if a witness (./witnesses) owns it, and so sends it again if it still exists. That is why a
+ * single node keeps its data, and so do nodes that are restored together. It is taken back if its witnesses are lost.
+ *
+ * After `rebuild`, the same rules apply to each held row (./held-rows), but the node takes writes meanwhile.
  *
  * After a change of the ring's settings, any node may have a key. So the refill waits until the nodes that have not
  * sent their keys are too few to have acknowledged a write among themselves.
@@ -20,18 +21,23 @@ import type { Actor } from "../actor.ts";
 import { Ring } from "../../ring/ring.ts";
 import type { ReplicationEffects } from "../effects.ts";
 import type { PartOptions } from "../part.ts";
+import type { HeldRow, Purges } from "../types.ts";
+import type { Fate, HeldRows } from "./held-rows.ts";
 import type { Placements } from "./placements.ts";
 import type { PurgeHistory } from "./purge-history.ts";
 import type { Quarantine } from "./quarantine.ts";
 import { canRefill, hasData, isCounted, isEvicted, type Records, type TopologyRecord } from "./records.ts";
 import type { RefillMark, RingSettings, StartDecision } from "./start-decision.ts";
 import type { Transition } from "./transitions.ts";
+import type { Witnesses } from "./witnesses.ts";
 
 interface StartOptions extends Pick<PartOptions, "node" | "config" | "store"> {
   readonly records: Records;
   readonly placements: Placements;
   readonly quarantine: Quarantine;
   readonly purges: PurgeHistory;
+  readonly witnesses: Witnesses;
+  readonly held: HeldRows;
   readonly writer: Actor;
   /** The other members that are alive or suspected. */
   readonly audience: () => readonly NodeId[];
@@ -44,12 +50,14 @@ interface StartOptions extends Pick<PartOptions, "node" | "config" | "store"> {
 /** The detail of the event "start-decision". */
 export type StartReport = Pick<StartDecision, "reasons" | "needsNewName" | "needsRefill"> & {
   readonly oldKeys?: "held back" | "kept" | "set aside";
+  /** No peer was able to report purges. */
+  readonly isPurgeAssumed?: true;
+  /** Some ranges had no other replica to resync from. */
+  readonly mayLackWrites?: true;
 };
 
 /** A living peer answers well within this time, unless a link is cut. */
 const answerTime: TimeMs = 5_000;
-
-const isWhole = (record: TopologyRecord): boolean => canRefill(record) || record.holds === "all";
 
 export class Start {
   /** Null after an ordinary start. */
@@ -58,9 +66,12 @@ export class Start {
   #mark: RefillMark | undefined;
   #lateAt: TimeMs = Infinity;
   #isLate = false;
-  /** The peers that have had the same records as this node at some time in this life. */
-  readonly #answered = new Set<NodeId>();
-  readonly #goneBack = new Set<NodeId>();
+  /** The facts with which the held and quarantined rows were last reviewed. */
+  #reviewed = "";
+  /** True when that review has left a key of this node's ranges waiting. */
+  #isOwnKeyWaiting = false;
+  /** What the reviews have found, until it is reported. */
+  #findings: Partial<StartReport> = {};
   /** A key that waits for a silent owner. It spares each tick a search of all keys. */
   #openKey: Key | undefined;
 
@@ -74,20 +85,40 @@ export class Start {
     return this.#mark?.lastPurge !== undefined;
   }
 
+  /** True while the fate of some keys of earlier lives is open. */
+  get hasOldKeys(): boolean {
+    return this.isAsking || !this.#options.held.isEmpty || this.#options.quarantine.hasData;
+  }
+
   /** True while the node has an older state of its data, or a part of it. */
   get hasGoneBack(): boolean {
     return this.#mark?.cause !== undefined;
   }
 
+  /** True while a resync of another node from this one would miss keys that may come into use. */
+  get holdsKeysBack(): boolean {
+    const { held } = this.#options;
+    return (
+      this.isAsking || (!held.isEmpty && !hasData(this.#own) && (held.isReviewing || this.#isOwnKeyWaiting))
+    );
+  }
+
   /** To send together with records. */
-  get wireFields(): PurgeHistory["wireFields"] & { readonly hasGoneBack?: true } {
-    return { ...this.#options.purges.wireFields, ...(this.hasGoneBack && { hasGoneBack: true }) };
+  get wireFields(): { readonly purges: Purges; readonly hasGoneBack?: true } {
+    const { purges, held } = this.#options;
+    const isPartial = this.hasGoneBack || (!held.isEmpty && this.#isOwnKeyWaiting);
+    return { purges: purges.known, ...(isPartial && { hasGoneBack: true }) };
+  }
+
+  /** The peers that this node waits for while it is asking. */
+  get awaited(): readonly NodeId[] {
+    return this.#unheard.length > 0 ? this.#unheard : this.#silent;
   }
 
   get waitsFor(): readonly string[] {
     if (!this.isAsking) return [];
     const { node, audience } = this.#options;
-    const unheard = this.#isLate ? audience().filter((other) => !this.#answered.has(other)) : [];
+    const unheard = this.#isLate ? this.#unheard : [];
     if (unheard.length > 0)
       return [
         `${node} has asked ${listed(unheard)} about deletions, and cannot use its old keys without an answer. Check the links between them.`,
@@ -101,17 +132,21 @@ export class Start {
 
   /** Called in the first step of a life, before the node's record changes. */
   begin(fx: ReplicationEffects): void {
-    const { decision, settings, recorded, writer, store, purges } = this.#options;
+    const { decision, settings, recorded, writer, config, purges, held } = this.#options;
     const { reasons, needsNewName, needsRefill, mark } = decision;
     this.#lateAt = fx.now + answerTime;
-    // The folder is of a release that did not number its purges.
-    if (recorded === undefined && store.hasPurged && !this.hasGoneBack) purges.addUnlisted(fx);
+    // Without tombstones, each delete is a purge that no history counts. After a loss, the peers do the counting.
+    if (config.tombstones && purges.isBehindDisk) {
+      if (decision.hasLost) purges.save(fx);
+      else purges.addUnlisted(fx);
+    }
     const names = ["n", "virtualNodes", "w"] as const;
     if (names.some((name) => recorded?.[name] !== settings[name])) fx.record({ kind: "ring", settings });
     if (mark !== undefined) this.#keep(fx, mark);
     if (needsNewName) writer.startNewActorEpoch(fx);
+    const isHolding = this.isAsking || !held.isEmpty;
     if (reasons.length > 0)
-      this.#say(fx, { reasons, needsNewName, needsRefill, ...(this.isAsking && { oldKeys: "held back" }) });
+      this.#say(fx, { reasons, needsNewName, needsRefill, ...(isHolding && { oldKeys: "held back" }) });
   }
 
   /** After a change of the ring's settings, a node with all its data returns to its place like one of a whole cluster. */
@@ -120,45 +155,89 @@ export class Start {
       transition(fx, "rebuilding", "changed ring", { holds: "all" });
   }
 
-  heard(fx: ReplicationEffects, from: NodeId, fields: Start["wireFields"]): void {
-    this.#options.purges.learn(fx, fields.purges);
-    if (fields.hasGoneBack === true) this.#goneBack.add(from);
-    else this.#goneBack.delete(from);
-  }
-
-  /** Decides about the old keys if enough peers have answered. `agrees`: a peer has the same records as this node. */
+  /** Decides about old keys as far as the peers have answered. `agrees`: a peer has the same records as this node. */
   checkOldKeys(
     fx: ReplicationEffects,
     transition: Transition,
     agrees: (node: NodeId) => boolean,
     isSearching: boolean,
   ): void {
-    const { audience, records, purges, placements, store, quarantine } = this.#options;
-    for (const other of audience()) if (agrees(other)) this.#answered.add(other);
-    this.#isLate = fx.now >= this.#lateAt;
-    if (audience().some((other) => !this.#answered.has(other))) return;
+    const { witnesses, held, quarantine, records, audience } = this.#options;
+    if (this.isAsking || !held.isEmpty) witnesses.ask(fx, agrees);
     // The cluster may consist of nodes that the folder does not know as members.
-    if (this.#answered.size === 0 && isSearching) return;
+    const mayFindCluster = isSearching && !witnesses.hasAnyAnswered;
+    if (this.isAsking) this.#checkStoredKeys(fx, transition, mayFindCluster);
+    if (this.isAsking) return;
+    const facts = [records.revision, witnesses.revision, mayFindCluster, ...audience()].join();
+    if (facts !== this.#reviewed) {
+      this.#reviewed = facts;
+      this.#isOwnKeyWaiting = false;
+      held.review();
+      if (quarantine.hasData && this.#own.phase === "rebuilding" && !mayFindCluster)
+        this.restoreLastCopies(fx);
+    }
+    if (held.isEmpty) return;
+    held.tick(fx, this.#judgeOfHeldRows(mayFindCluster && !records.all.some(canRefill)));
+    if (held.isEmpty) this.#add(fx, { oldKeys: "kept", ...this.#findings });
+  }
+
+  /** Takes back the quarantined keys that no other owner has sent, or can send. */
+  restoreLastCopies(fx: ReplicationEffects): void {
+    const { node, quarantine, witnesses } = this.#options;
+    // A node that has joined got its keys from their former owners.
+    const holders = this.#holdersOn(this.#own.phase === "entering" ? this.#ring.without(node) : this.#ring);
+    const isLastCopy = (key: Key): boolean => !holders(key).some((holder) => witnesses.isSource(holder));
+    if (quarantine.restoreLastCopies(fx, isLastCopy))
+      this.#add(fx, { mayLackWrites: true, ...(!quarantine.hasData && { oldKeys: "kept" }) });
+  }
+
+  #judgeOfHeldRows(isRingUnknown: boolean): (row: HeldRow) => Fate {
+    const { node, witnesses, audience } = this.#options;
+    const holdersOf = this.#holdersOn(this.#ring);
+    // With R + W ≤ N, a resync ends without the owners that are down. Anti-entropy brings their keys later.
+    const hasTold = (peer: NodeId): boolean =>
+      witnesses.isWitness(peer) &&
+      (witnesses.hasSupplied(peer) || (hasData(this.#own) && audience().includes(peer)));
+    return ({ key, state, lastPurge }) => {
+      // A peer that was resynced while this row was held back may lack the key for just that reason.
+      const holders = holdersOf(key).filter((holder) => !witnesses.hasLostData(holder));
+      if (holders.some(hasTold)) {
+        if (witnesses.purgedSince(lastPurge)?.(state) !== true) return "keep";
+        this.#findings = { ...this.#findings, ...this.#setAside };
+        return "drop";
+      }
+      if (isRingUnknown || holders.some((peer) => witnesses.isSource(peer) || witnesses.isSilent(peer))) {
+        this.#isOwnKeyWaiting ||= holders.includes(node);
+        return "wait";
+      }
+      this.#findings = { ...this.#findings, mayLackWrites: true };
+      return "keep";
+    };
+  }
+
+  #checkStoredKeys(fx: ReplicationEffects, transition: Transition, mayFindCluster: boolean): void {
+    const { witnesses, store, quarantine } = this.#options;
+    this.#isLate = fx.now >= this.#lateAt;
+    if (this.#unheard.length > 0 || mayFindCluster) return;
     const { lastPurge = 0, ...checked } = this.#mark!;
-    // When a whole cluster comes back, the nodes with data do not count yet.
-    const ring = records.all.some(canRefill) ? placements.ring : placements.everybody;
-    const hasMissed = purges.last > lastPurge;
+    const ring = this.#ring;
+    const mayBePurged = witnesses.purgedSince(lastPurge);
+    const hasMissed = mayBePurged !== null;
     const silent = new Set(this.#silent);
     const mustWait = (nodes: readonly NodeId[]): boolean =>
       !this.#hasWitness(nodes) && nodes.some((node) => silent.has(node));
     if (mustWait(ring.nodes)) return;
     const holders = this.#holdersOn(ring);
     if (hasMissed && silent.size > 0) {
-      const isOpen = (key: Key): boolean =>
-        purges.mayCover(store.get(key), lastPurge) && mustWait(holders(key));
+      const isOpen = (key: Key): boolean => mayBePurged(store.get(key)) && mustWait(holders(key));
       if (this.#openKey === undefined || !isOpen(this.#openKey))
         this.#openKey = store.all.keys().find(isOpen);
       if (this.#openKey !== undefined) return;
     }
     const isOld = (key: Key, state: KeyState): boolean =>
-      purges.mayCover(state, lastPurge) && this.#hasWitness(holders(key));
+      hasMissed && mayBePurged(state) && this.#hasWitness(holders(key));
     const isOutdated = hasMissed && this.#hasWitness(ring.nodes);
-    this.#say(fx, { ...this.report!, oldKeys: isOutdated ? "set aside" : "kept" });
+    this.#add(fx, isOutdated ? this.#setAside : { oldKeys: "kept" });
     if (isOutdated) quarantine.take(fx, isOld);
     this.#keep(fx, checked);
     // The new record makes the owners send their keys again at once.
@@ -175,7 +254,27 @@ export class Start {
     return missing.length + lost.length < formerW ? [] : missing;
   }
 
-  refilled(fx: ReplicationEffects): void {
+  /**
+   * The owners for which the resync must wait, because its end would drop rows that nobody has sent again. This matters
+   * only with R + W ≤ N, where it would otherwise end after a timeout. Held rows can outlast it if their owners are down.
+   */
+  get awaitedSuppliers(): readonly NodeId[] {
+    const { quarantine, held, witnesses, audience } = this.#options;
+    if (!quarantine.hasData && (held.isEmpty || witnesses.purgedSince(held.lastPurge) === null)) return [];
+    const isAwaited = (owner: NodeId): boolean =>
+      quarantine.hasData
+        ? witnesses.isSource(owner)
+        : witnesses.isWitness(owner) && audience().includes(owner);
+    return [...new Set(this.#unsuppliedRanges.flat())].filter(isAwaited).sort();
+  }
+
+  /** `wasResync`: the node has kept its place, and has not joined. */
+  refilled(fx: ReplicationEffects, wasResync: boolean): void {
+    const { decision, witnesses } = this.#options;
+    const isAlone = (owners: readonly NodeId[]): boolean =>
+      !owners.some((owner) => witnesses.isSource(owner));
+    const isNews = wasResync && decision.hasLost && this.report?.mayLackWrites !== true;
+    if (isNews && this.#unsuppliedRanges.some(isAlone)) this.#add(fx, { mayLackWrites: true });
     if (this.#mark !== undefined && !this.isAsking) this.#keep(fx, undefined);
   }
 
@@ -192,7 +291,32 @@ export class Start {
   }
 
   get #silent(): NodeId[] {
-    return this.#peers.filter((other) => !this.#answered.has(other));
+    return this.#peers.filter((other) => !this.#options.witnesses.hasAnswered(other));
+  }
+
+  /** The owners of each of this node's ranges for which no other owner has sent all its keys. */
+  get #unsuppliedRanges(): (readonly NodeId[])[] {
+    const { node, config, placements, witnesses } = this.#options;
+    const { ring } = placements;
+    return ring.points
+      .map(({ position }) => ring.ownersAt(position, config.n))
+      .filter((owners) => owners.includes(node) && !owners.some((owner) => witnesses.hasSupplied(owner)));
+  }
+
+  /** The reachable peers that have not answered. */
+  get #unheard(): NodeId[] {
+    const { audience, witnesses } = this.#options;
+    return audience().filter((other) => !witnesses.hasAnswered(other));
+  }
+
+  /** When a whole cluster comes back, the nodes with data do not count yet. */
+  get #ring(): Ring {
+    const { records, placements } = this.#options;
+    return records.all.some(canRefill) ? placements.ring : placements.everybody;
+  }
+
+  get #setAside(): Partial<StartReport> {
+    return { oldKeys: "set aside", ...(this.#options.witnesses.isPurgeAssumed && { isPurgeAssumed: true }) };
   }
 
   /** The nodes that have a key if it exists. After a change of the settings, a new owner has it only once it is refilled. */
@@ -208,15 +332,16 @@ export class Start {
   }
 
   #hasWitness(nodes: readonly NodeId[]): boolean {
-    const { records } = this.#options;
-    return nodes.some(
-      (node) => this.#answered.has(node) && !this.#goneBack.has(node) && isWhole(records.get(node)!),
-    );
+    return nodes.some((node) => this.#options.witnesses.isWitness(node));
   }
 
   #keep(fx: ReplicationEffects, mark: RefillMark | undefined): void {
     this.#mark = mark;
     fx.record({ kind: "refill", mark });
+  }
+
+  #add(fx: ReplicationEffects, news: Partial<StartReport>): void {
+    this.#say(fx, { reasons: [], needsNewName: false, needsRefill: false, ...this.report, ...news });
   }
 
   #say(fx: ReplicationEffects, report: StartReport): void {

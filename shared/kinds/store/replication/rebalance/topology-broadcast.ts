@@ -10,11 +10,9 @@
  */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
 import type { ReplicationEffects } from "../effects.ts";
-import type { About } from "../../../../node/types.ts";
+import { aboutTopology } from "./about.ts";
 import type { RebalanceOptions } from "./options.ts";
 
-/** The trace lists these messages as membership, because they say who is there and do not follow from a request. */
-export const aboutTopology: About = { op: "membership" };
 /** Interval for sending records to members that may already know them, while a move is unfinished. */
 const reminderInterval: TimeMs = 1_000;
 
@@ -132,7 +130,7 @@ export class TopologyBroadcast {
   }
 
   tick(fx: ReplicationEffects): void {
-    const { records, config, audience, missed, start } = this.#options;
+    const { records, config, audience, missed, start, waits } = this.#options;
     this.#remind(fx.now);
     if (this.#unacknowledged.size === 0) return;
     for (const node of audience()) {
@@ -147,6 +145,7 @@ export class TopologyBroadcast {
           records: records.all,
           ...missed.wireFields,
           ...start.wireFields,
+          ...waits.wireFields,
         },
         aboutTopology,
       );

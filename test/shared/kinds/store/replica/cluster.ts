@@ -60,6 +60,8 @@ export class Cluster {
   virtualNodes = 150;
   /** Fields that messages lose on their way, as if an earlier release had sent them. */
   unknownFields: readonly string[] = [];
+  /** Changes each message on its way, for the same purpose. */
+  rewrite = (body: MessageBody): MessageBody => body;
   readonly #quorum: Quorum;
   readonly #preset: Preset;
   readonly #rare: RarePaths;
@@ -273,7 +275,10 @@ export class Cluster {
       this.#step(target!, {
         kind: "message",
         envelope: JSON.parse(
-          JSON.stringify({ ...envelope, body: { ...envelope.body, ...unknown } }),
+          JSON.stringify({
+            ...envelope,
+            body: { ...this.rewrite(envelope.body as MessageBody), ...unknown },
+          }),
         ) as Envelope<MessageBody>,
       });
     } else {

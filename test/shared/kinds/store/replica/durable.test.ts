@@ -169,8 +169,9 @@ describe("what a core keeps", () => {
     ]);
     tables.applyAll({ mutations: mutationsOf(records) });
     const after = new Tables();
-    after.applyAll({ mutations: keptOnRebuild(tables) });
-    const restored = restoredFrom({ tables: after, clock: { "node-1": 3 }, operations: [] });
+    after.applyAll({ mutations: [...keptOnRebuild(tables)] });
+    const { held, ...restored } = restoredFrom({ tables: after, clock: { "node-1": 3 }, operations: [] });
+    expect(held).toMatchObject([{ key: "k", lastPurge: 0 }]);
     expect(comparable(restored)).toEqual(
       comparable({ ...nothingRestored, clock: { "node-1": 3 }, incarnation: 4, rebuild: true }),
     );
@@ -223,8 +224,7 @@ function stored(disk: Restored, records: readonly Saved[], clock: VectorClock): 
       for (const [key, state] of aside ?? []) keys.set(key, state);
       aside = null;
     } else if (record.kind === "rebuild-begun") rebuild = false;
-    else if (record.kind !== "hints-outdated")
-      for (const row of record.mutations) rows.set(rowName(row), row);
+    else if (record.kind === "mutations") for (const row of record.mutations) rows.set(rowName(row), row);
   }
   return {
     clock,

@@ -116,6 +116,56 @@ describe("a restored node", () => {
     expectUnharmed(cluster);
   });
 
+  it.each(["this release", "0.9.0"])("hears of purges during a rollback to 0.8.0 from %s", (release) => {
+    const cluster = filled(3);
+    const backup = backUp(cluster, "node-3");
+    purge(cluster);
+    // The history of this release covers the purged writes, so only its checksum shows the purge.
+    const { writes } = backUp(cluster, "node-1").purges!;
+    const purges = {
+      last: 1,
+      lastUnlisted: 0,
+      ...(release === "0.9.0" ? { writes: {} } : { writes, checksum: 0 }),
+    };
+    for (const node of cluster.up) cluster.kill(node);
+    for (const node of ["node-1", "node-2"]) {
+      machine(cluster, node).disk = { ...backUp(cluster, node), purges };
+      cluster.start(node);
+      expect(cluster.replica(node).keys.size).toBe(kept.length);
+    }
+    restore(cluster, "node-3", { ...backup, purges });
+    expectUnharmed(cluster);
+  });
+
+  it("hears of no further purge when a peer has only restarted", () => {
+    const cluster = filled(3);
+    purge(cluster);
+    const { purges } = backUp(cluster, "node-1");
+    cluster.kill("node-1");
+    cluster.start("node-1");
+    expect(backUp(cluster, "node-1").purges).toEqual(purges);
+  });
+
+  // test/main/worker/procedures/last-copies.ts has both cases with the real releases.
+  it("assumes a missed purge if its peers cannot report one", () => {
+    const cluster = filled(3);
+    const backup = backUp(cluster, "node-3");
+    purge(cluster);
+    cluster.unknownFields = ["purges"];
+    cluster.rewrite = (body) => (body.kind === "TOPOLOGY_ACK" && body.of === 0 ? { ...body, of: -1 } : body);
+    restore(cluster, "node-3", backup);
+    expectUnharmed(cluster);
+    expect(cluster.replica("node-3").startReport).toMatchObject({ isPurgeAssumed: true });
+  });
+
+  it("assumes no purge if its peers of 0.9.0 report none", () => {
+    const cluster = filled(3);
+    cluster.unknownFields = ["purges"];
+    restore(cluster, "node-3", backUp(cluster, "node-3"));
+    cluster.settle(3);
+    expect(cluster.replica("node-3").startReport).toMatchObject({ oldKeys: "kept" });
+  });
+
   it("hears of purges from before an upgrade", () => {
     const cluster = filled(3);
     const backup = backUp(cluster, "node-3");

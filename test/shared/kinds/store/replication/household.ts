@@ -174,7 +174,7 @@ export class Household {
     const fx = new Effects(node);
     fx.now = this.now;
     const part = new TombstonePurge({
-      purges: new PurgeHistory(),
+      purges: new PurgeHistory(store.purgedKeys),
       node,
       config,
       view,

@@ -52,6 +52,7 @@ describe("a tombstone", () => {
         { kind: "purges", purges: { last: 1, lastUnlisted: 0 } },
         { kind: "forgotten", key },
         { kind: "dropped", key },
+        { kind: "purges", purges: { last: 1 } },
       ]);
       expect(fx.events.filter(({ name }) => name === "reaped").map(({ detail }) => detail)).toEqual([
         { keys: [key] },

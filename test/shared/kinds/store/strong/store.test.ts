@@ -202,7 +202,7 @@ describe("a node that has forgotten", () => {
       for (const node of ["node-1", "node-2"]) cluster.kill(node);
       const machine = cluster.machine("node-2");
       if (how === "lost") cluster.wipe("node-2");
-      else machine.disk = { ...machine.disk, tables: keptOnRebuild(tables) };
+      else machine.disk = { ...machine.disk, tables: [...keptOnRebuild(tables)] };
       cluster.restart("node-2");
       cluster.heal();
       cluster.run(2_000);
