@@ -13,6 +13,7 @@ import { diskStores } from "./stores/disk.ts";
 import { ringStores } from "./stores/rings.ts";
 import { droppingStores } from "./stores/dropping.ts";
 import { keptStores } from "./stores/kept.ts";
+import { lastCopyStores } from "./stores/last-copies.ts";
 import { logReadingStores } from "./stores/log-reading.ts";
 import { logWritingStores } from "./stores/log-writing.ts";
 import { readerStores } from "./stores/readers.ts";
@@ -30,6 +31,7 @@ export const brokenStores: readonly BrokenStore[] = [
   ...readerStores,
   ...recoveryStores,
   ...askingStores,
+  ...lastCopyStores,
   ...keptStores,
   ...droppingStores,
   ...ringStores,

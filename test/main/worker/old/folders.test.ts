@@ -7,6 +7,7 @@ import {
   release,
   releaseWithCleanup,
   releaseWithoutCleanup,
+  releaseWithPurgeHistory,
   unpackRelease,
 } from "./release.ts";
 
@@ -14,7 +15,7 @@ let cluster: TestCluster;
 beforeEach(() => void (cluster = new TestCluster()));
 afterEach(() => cluster.end());
 
-describe.each([release, previousRelease, releaseWithoutCleanup, releaseWithCleanup])(
+describe.each([release, previousRelease, releaseWithoutCleanup, releaseWithCleanup, releaseWithPurgeHistory])(
   "a folder of %s",
   (commit) => {
     it.each(storageKinds)("opens whole with %s", async (storage) => {

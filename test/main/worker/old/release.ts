@@ -19,6 +19,8 @@ export const previousRelease = "7ee12689";
 export const releaseWithoutCleanup = "ed20a1aa";
 /** Version 0.8.0, the first one with cleanup and with deltas in the log. */
 export const releaseWithCleanup = "816c83f1";
+/** Version 0.9.0, the first one that reports its purges. */
+export const releaseWithPurgeHistory = "13414a47";
 
 export const archiveOf = (commit: string): string => join(import.meta.dirname, `node-${commit}.zip`);
 

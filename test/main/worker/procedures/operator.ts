@@ -8,6 +8,7 @@ import { cliEntry, workerEntry } from "../../../entries.ts";
 import { eventually, freePort, patient, TestCluster, type TestNode } from "../cluster.ts";
 import { unpackRelease } from "../old/release.ts";
 import { Clients, conflicts } from "./clients.ts";
+import { DiskOracle } from "./disk-oracle.ts";
 
 export interface Setup {
   readonly nodes: number;
@@ -18,6 +19,9 @@ export interface Setup {
   readonly hasRepairs: boolean;
   /** The release with which the nodes begin; the present version when absent. */
   readonly release?: string;
+  /** By default 3, if there are so many nodes. */
+  readonly n?: number;
+  readonly flags?: readonly string[];
 }
 
 export class Operator {
@@ -29,15 +33,32 @@ export class Operator {
   readonly #nodes = new Map<string, TestNode>();
   readonly #ports = new Map<string, number>();
   readonly #setup: Setup;
+  readonly #oracle = new DiskOracle();
+  readonly #releases = new Map<string | undefined, string>([[undefined, workerEntry]]);
+  /** True from the harm to a disk until the next start. */
+  #isHarmed = false;
   #names = 0;
   #backups = 0;
 
   constructor(setup: Setup) {
     this.#setup = setup;
     this.clients = new Clients(() => [...this.#nodes.values()], setup.hasStrongKeys);
-    const entry =
-      setup.release === undefined ? workerEntry : unpackRelease(this.#cluster.root, setup.release);
-    this.settings = { n: Math.min(3, setup.nodes), entry };
+    this.settings = { n: setup.n ?? Math.min(3, setup.nodes), entry: workerEntry };
+    this.use(setup.release);
+  }
+
+  /** Later starts use this release, or the present version. */
+  use(release?: string): void {
+    this.settings.entry = this.#releases.get(release) ?? unpackRelease(this.#cluster.root, release);
+    this.#releases.set(release, this.settings.entry);
+  }
+
+  /** See ./disk-oracle.ts. */
+  valuesGone(): string[] {
+    return this.#oracle.findings(
+      this.clients.record,
+      this.members.map((id) => this.node(id)),
+    );
   }
 
   get members(): string[] {
@@ -70,10 +91,24 @@ export class Operator {
     await this.kill(id);
     this.#nodes.delete(id);
     this.#ports.delete(id);
+    this.#oracle.forget(id);
   }
 
   /** Starts a node on its folder, without waiting for it. */
   spawn(id: string, ...more: string[]): TestNode {
+    return this.#spawn(id, more, false);
+  }
+
+  /** The same, but its messages of this kind are lost. */
+  spawnWithout(id: string, message: string): TestNode {
+    const node = this.#spawn(id, [], true);
+    node.tell({ kind: "rules", rules: [{ id: 1, rule: { do: "drop", message }, seen: {} }] });
+    return node;
+  }
+
+  #spawn(id: string, more: readonly string[], control: boolean): TestNode {
+    for (const node of this.#nodes.values()) if (node.id === id || this.#isHarmed) this.#oracle.read(node);
+    this.#isHarmed = false;
     const { nodes, hasPurges, hasRepairs } = this.#setup;
     const { n, virtualNodes, entry } = this.settings;
     const quorum = Math.floor(n / 2) + 1;
@@ -96,9 +131,10 @@ export class Operator {
       `--replication=${JSON.stringify(replication)}`,
       ...(virtualNodes === undefined ? [] : [`--virtual-nodes=${virtualNodes}`]),
       ...this.others(id).map((other) => `--seed-node=127.0.0.1:${this.#ports.get(other)}`),
+      ...(this.#setup.flags ?? []),
       ...more,
     ];
-    const node = this.#cluster.spawn(id, this.#ports.get(id)!, { flags, entry });
+    const node = this.#cluster.spawn(id, this.#ports.get(id)!, { flags, entry, control });
     this.#nodes.set(id, node);
     return node;
   }
@@ -166,11 +202,14 @@ export class Operator {
   }
 
   async restore(id: string, file: string): Promise<void> {
+    this.#oracle.read(this.node(id));
+    this.#isHarmed = true;
     await lightcone("restore", file, this.node(id).dataDir, "--force");
   }
 
   wipe(id: string): void {
     rmSync(this.node(id).dataDir, { recursive: true });
+    this.#harmed(id);
   }
 
   /** Writes a new key that this node owns, as a place in its log for `damage`. */
@@ -187,6 +226,7 @@ export class Operator {
     if (file === undefined) throw new Error(`The log of ${id} has no record with "${text}".`);
     const bytes = readFileSync(file);
     writeFileSync(file, bytes.fill(0, bytes.indexOf(text), bytes.indexOf(lastText) + 1));
+    this.#harmed(id);
   }
 
   async keysAt(id: string): Promise<string[]> {
@@ -226,6 +266,11 @@ export class Operator {
 
   end(): Promise<void> {
     return this.#cluster.end();
+  }
+
+  #harmed(id: string): void {
+    this.#oracle.forget(id);
+    this.#isHarmed = true;
   }
 
   #segmentWith(id: string, text: string): string | undefined {

@@ -3,7 +3,6 @@
  * manual names, and the judge allows no others.
  */
 import { expect } from "vitest";
-import { workerEntry } from "../../../entries.ts";
 import { releaseWithCleanup } from "../old/release.ts";
 import type { Operator, Setup } from "./operator.ts";
 
@@ -30,7 +29,7 @@ async function damageLog(operator: Operator, id: string): Promise<void> {
   operator.damage(id, mark, lastMark);
 }
 
-async function recover(operator: Operator, id: string, mode: string): Promise<void> {
+export async function recover(operator: Operator, id: string, mode: string): Promise<void> {
   await operator.clients.during(() => operator.start([id], `--recovery=${mode}`));
   // A snapshot after the damage would have made the procedure an ordinary restart.
   expect(operator.node(id).stderr).toContain("The node goes on with");
@@ -44,7 +43,10 @@ const damagedLog = (mode: string): Procedure => ({
 });
 
 /** Stops the nodes, backs them up and starts them again. Returns the function that restores one of them. */
-async function backUp(operator: Operator, ids: readonly string[]): Promise<(id: string) => Promise<void>> {
+export async function backUp(
+  operator: Operator,
+  ids: readonly string[],
+): Promise<(id: string) => Promise<void>> {
   await operator.stop(...ids);
   const files = await Promise.all(ids.map((id) => operator.backUp(id)));
   await operator.start(ids);
@@ -260,7 +262,7 @@ export const procedures = {
     release: releaseWithCleanup,
     async run(operator, id) {
       await joinAndCleanUp(operator, id);
-      operator.settings.entry = workerEntry;
+      operator.use();
       for (const member of operator.members) {
         await operator.clients.during(async () => {
           await operator.stop(member);

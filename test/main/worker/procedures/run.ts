@@ -1,4 +1,4 @@
-/** Runs procedures on a new cluster, and judges what its clients were told. */
+/** Runs procedures on a new cluster, and judges what its clients were told and what its disks had. */
 import { onTestFailed, onTestFinished } from "vitest";
 import { judge, summarise } from "./judge.ts";
 import { Operator, type Setup } from "./operator.ts";
@@ -28,5 +28,5 @@ export async function runProcedures(
   }
   await operator.repair();
   await clients.readAll("?r=all");
-  return summarise(judge(clients.record));
+  return [...summarise(judge(clients.record)), ...operator.valuesGone()];
 }
