@@ -31,24 +31,25 @@ it("backs up a stopped node, and the restored one has its data", async () => {
   expect((await restored.get("greeting")).body).toMatchObject({ values: ["hello"] });
 });
 
-it("reads a write after the damage from the log that a start has set aside", async () => {
-  const node = await cluster.start("damaged", { flags: [...flags, "--log=file"] });
-  for (const value of ["before", "the flipped one", "after the damage"])
-    await node.put(value.slice(0, 3), value);
-  await node.signal("SIGKILL");
-  const [segment] = globSync(join(node.dataDir, "log", "*.log"));
-  const bytes = readFileSync(segment!);
-  bytes.write("T", bytes.indexOf("the flipped one"));
-  writeFileSync(segment!, bytes);
-  await cluster.restart(node, { flags: [...flags, "--log=file", "--recovery=truncate"] });
+it.each([
+  ["node.db", []],
+  ["log/*.log", ["--log=file"]],
+])(
+  "reads the writes before and after damage in %s from what a start has set aside",
+  async (path, storage) => {
+    const own = [...flags, ...storage];
+    const node = await cluster.start(`damaged-${storage.length}`, { flags: own });
+    for (const value of ["before", "the flipped one", "after the damage"])
+      await node.put(value.slice(0, 3), value);
+    await node.leave();
+    const [file] = globSync(join(node.dataDir, path));
+    writeFileSync(file!, readFileSync(file!, "latin1").replaceAll("the flipped", "The flipped"), "latin1");
+    await cluster.restart(node, { flags: [...own, "--recovery=truncate"] });
 
-  const [aside] = globSync("set-aside/*-log", { cwd: node.dataDir });
-  const [line] = linesOf("Get data back");
-  const { status, stdout } = paste(line!, node.dataDir, {
-    "data/node-1/set-aside/2026-03-02T09-00-00Z-log": aside!,
-  });
-  expect([status, stdout]).toEqual([0, expect.stringContaining("after the damage")]);
-});
+    const { status, stdout } = paste(linesOf("Get data back")[0]!, node.dataDir, { "data/node-1": "." });
+    expect([status, stdout]).toEqual([0, expect.stringMatching(/before[^]*after the damage/)]);
+  },
+);
 
 it("reads a quarantined key from its copy", async () => {
   const settings = {
@@ -78,9 +79,7 @@ it("reads a quarantined key from its copy", async () => {
 
   const [aside] = globSync("set-aside/*-quarantine", { cwd: back.dataDir });
   expect(back.said).toContain(aside);
-  const { status, stdout } = paste(linesOf("Get data back")[0]!, back.dataDir, {
-    "data/node-1/set-aside/2026-03-02T09-00-00Z-log": aside!,
-  });
+  const { status, stdout } = paste(linesOf("Get data back")[0]!, back.dataDir, { "data/node-1": "." });
   expect([status, stdout]).toEqual([0, expect.stringContaining("the old value")]);
 });
 
