@@ -145,9 +145,11 @@ function inside(options: MemoryOptions, old: DamagedDatabase, kinds: StartKinds,
   const isEndLost = damage.some(({ before }) => before === null || before === reached + 1);
   const leap = isEndLost ? skippedNumbers : 0;
   const position = Math.max(freePosition(base, scan, damage), reached) + leap;
-  const copied = damage.some(isLoss)
-    ? [copyIntact(options, kinds.log, intactTransactions(snapshots, base, scan))]
-    : [];
+  const isEmpty = intactTransactions(snapshots, base, scan).take(1).toArray().length === 0;
+  const copied =
+    damage.some(isLoss) && !isEmpty
+      ? [copyIntact(options, kinds.log, intactTransactions(snapshots, base, scan))]
+      : [];
   snapshots.close();
   const { tables, clock, index, lines } = kept;
   return {

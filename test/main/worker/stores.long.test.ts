@@ -125,7 +125,7 @@ describe("a log that is damaged in the middle", () => {
     await three.signal("SIGKILL");
     damageLog(three.dataDir);
     const back = await cluster.restart(three, { flags: [...flags, `--seed-node=${one.address}`] });
-    expect(back.stderr).toMatch(/is refilled by the other replicas before it serves/);
+    expect(back.stderr).toMatch(/holds its intact rows back while the other replicas resync it/);
     await eventually("every key to be back", async () => {
       const { body } = await back.request("GET", "/api/v1/tables/kv/keys?limit=100");
       return (body["rows"] as unknown[]).length >= 20;

@@ -69,7 +69,7 @@ it("a node whose node.db is damaged is refilled by the others before it counts, 
   breakPage(three.dataDir, 1);
   const back = await cluster.restart(three, { flags: [patient, `--seed-node=${one.address}`] });
   expect(back.said).toMatch(/^node\.db is damaged\. SQLite says of it: /);
-  expect(back.stderr).toMatch(/is refilled by the other replicas before it serves\./);
+  expect(back.stderr).toMatch(/holds its intact rows back while the other replicas resync it\./);
   expect(back.stderr).toMatch(/the node learns from its peers how far it had counted\./);
   expect(readdirSync(join(back.dataDir, "set-aside"))).toEqual([expect.stringMatching(/Z-node\.db$/)]);
   await cluster.allAlive([one, two, back]);

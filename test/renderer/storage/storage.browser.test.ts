@@ -139,7 +139,7 @@ describe("a node's storage in the window", () => {
       .waitFor();
     await restartIn("Rebuild", "Restart");
     await part("Last start")
-      .getByText(/is refilled by the other replicas before it serves/)
+      .getByText(/holds its intact rows back while the other replicas resync it/)
       .waitFor();
     await choose("Files");
     await expect.poll(() => part("Set aside").getByRole("listitem").count()).toBeGreaterThan(0);

@@ -161,7 +161,7 @@ describe("bit rot", () => {
     expect(lab.act(restart("C"))).toBeUndefined();
     expect(notes(lab)).toEqual([
       expect.stringMatching(
-        /^C found damage \(the value of key ".*"\), dropped its data and fetches it from the others\.$/,
+        /^C found damage \(the value of key ".*"\), holds its intact rows back and resyncs from the others\.$/,
       ),
     ]);
     expect(startOf(lab, "C")).toMatchObject({ clock: "restored", keys: 0 });
