@@ -11,6 +11,8 @@ steps:
   - after: 2s
     do: [{ rule: { do: drop, message: HANDOVER_DONE, from: B, to: C, name: lost } }, { end-rule: slow }]
   - { after: 3s, do: { end-rule: late } }
+  # C names the peers that it waits for with its records, which would make B repeat its report.
+  - do: { rule: { do: drop, message: TOPOLOGY, from: C, to: B } }
   - { after: 1s, do: [{ end-rule: lost }, { end-rule: waiting }] }
   - { after: 10s, do: { get: { node: C, key: k, r: 3, as: all } } }
 expect:
