@@ -13,10 +13,11 @@ import { faultsInForce } from "../actions/disk-faults.ts";
 import { NodeDiscs } from "./node-discs.tsx";
 import styles from "./storage.module.css";
 import { useChosenNode } from "./use-chosen-node.ts";
+import { isExit } from "../../shared/trace/faults/processes.ts";
 
 /** The events in which a node describes its storage. */
 const own = new Set(["start", "recovered", "stop"]);
-const done = new Set(["disk", "damage", "disk-copy", "old-disk", "wipe", "kill", "restart", "exited"]);
+const done = new Set(["disk", "damage", "disk-copy", "old-disk", "wipe", "kill", "restart"]);
 
 /** For a recorded session: what the trace says about a node's disk, up to the time cursor. */
 export function RecordedStorage() {
@@ -66,7 +67,7 @@ function storageEvents(eventLog: EventLog, node: string, cursor: number | null):
     .lane(asNodeId(node))
     .filter((event) => event.type === "local" && own.has(event.name) && isWanted(event));
   const acts = eventLog.lab.filter(
-    (event) => done.has(event.name) && fieldOf(event, "node") === node && isWanted(event),
+    (event) => (done.has(event.name) || isExit(event)) && fieldOf(event, "node") === node && isWanted(event),
   );
   return [...reports, ...acts].sort((a, b) => b.at - a.at || b.id - a.id).slice(0, listedMax);
 }

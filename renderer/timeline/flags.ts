@@ -2,7 +2,7 @@
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import type { Band } from "../../shared/trace/faults/bands.ts";
 import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
-import { detailOf, fieldOf, typed } from "../../shared/events/typed.ts";
+import { fieldOf, typed } from "../../shared/events/typed.ts";
 import { stepText } from "../base/format.ts";
 import { faultFlag } from "../../shared/faults/table.ts";
 import { smallerSide } from "../../shared/trace/faults/network.ts";
@@ -13,6 +13,7 @@ import type { Layout } from "./lanes/layout.ts";
 import type { Tracks } from "./lanes/tracks.ts";
 import type { View } from "./types.ts";
 import { pxAt } from "./navigation/view.ts";
+import { isExit, isUnexpectedExit, processReports } from "../../shared/trace/faults/processes.ts";
 
 export interface Flag {
   readonly x: number;
@@ -37,7 +38,7 @@ export interface Stretch {
 const unflagged = new Set([
   "property-held",
   "effect",
-  "node-started",
+  ...processReports,
   "load",
   "cluster",
   "connected",
@@ -59,8 +60,7 @@ export function flagsOf(input: Stretch): Flag[] {
   const [start, end] = eventLog.span(labLane, from, to);
   for (let index = start; index < end; index++) {
     const event = eventLog.lab[index]!;
-    if (unflagged.has(event.name)) continue;
-    if (event.name === "exited" && detailOf(event, "exited").expected !== false) continue;
+    if (unflagged.has(event.name) && !isUnexpectedExit(event)) continue;
     const node = (fieldOf(event, "node") as NodeId | undefined) ?? lane;
     if (node === undefined) continue;
     const x = pxAt(input, tracks.xOfTime(node, event.at));
@@ -83,6 +83,7 @@ export function flagsOf(input: Stretch): Flag[] {
 function flagText(event: RecordedEvent, bands: readonly Band[]): string {
   const node = fieldOf(event, "node") ?? "";
   const { name, detail } = typed(event);
+  if (isExit(event)) return `${node} ended by itself`;
   switch (name) {
     case "partition": {
       const band = bands.find((candidate) => candidate.event === event.id);
@@ -99,8 +100,6 @@ function flagText(event: RecordedEvent, bands: readonly Band[]): string {
       return detail.on === true ? "by hand" : "no longer by hand";
     case "note":
       return detail.text ?? "note";
-    case "exited":
-      return `${node} ended by itself`;
     case "disconnected":
       return `lab loses its connection to ${node}`;
     case "lease-ended":

@@ -9,6 +9,7 @@ import { listOf } from "./event-list.ts";
 import { labLane, type RecordedEvent } from "../events/event.ts";
 import { type EventLog, type Moment, timeOrder } from "./event-log.ts";
 import { detailOf, fieldOf, isLab } from "../events/typed.ts";
+import { lifetimesOf } from "./faults/intervals.ts";
 
 /** Whether the event stops or starts the nodes' time. */
 export const isTurnOfTime = (event: RecordedEvent): boolean =>
@@ -85,11 +86,10 @@ export function waitsByHand(eventLog: EventLog, send: RecordedEvent, at: TimeMs 
   const period = handPeriod(eventLog, now);
   if (period === undefined) return false;
   // The lab also takes over what is under way when the mode begins, unless one of its ends had died by then.
-  const isExit = (act: RecordedEvent) =>
-    act.at >= send.at &&
-    act.at < period.began.at &&
-    isLab(act, "exited") &&
-    [send.node, send.peer].some((end) => end === fieldOf(act, "node"));
-  if (send.at < period.began.at && eventLog.lab.some(isExit)) return false;
+  const hasDied = (node = ""): boolean =>
+    lifetimesOf(eventLog)
+      .exitsOf(node)
+      .some((exit) => send.at <= exit.at && exit.at < period.began.at);
+  if (send.at < period.began.at && (hasDied(send.node) || hasDied(send.peer))) return false;
   return isOutstanding(eventLog, send, now);
 }

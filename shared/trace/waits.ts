@@ -15,6 +15,7 @@ import { durationOfTrace, tracesOf } from "./imported/traces.ts";
 import { detailOf, fieldOf } from "../events/typed.ts";
 import { handPeriod } from "./hand.ts";
 import { labNotes } from "../events/names.ts";
+import { processReports } from "./faults/processes.ts";
 
 export interface Wait {
   readonly from: TimeMs;
@@ -77,11 +78,10 @@ const actsPerStepMax = 4;
 const noActs: ReadonlySet<string> = new Set([
   "cluster",
   "effect",
-  "exited",
   "load",
   ...labNotes,
   "node-added",
-  "node-started",
+  ...processReports,
 ]);
 
 /** Whether this is the recording of a scenario whose steps describe what happened. */

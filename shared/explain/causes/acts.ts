@@ -2,8 +2,10 @@
 import type { RecordedEvent } from "../../events/event.ts";
 import { intervalsAt } from "../../trace/faults/in-force.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
-import { detailOf, fieldOf, isLab, isLocal } from "../../events/typed.ts";
+import { fieldOf, isLab, isLocal } from "../../events/typed.ts";
 import { isClientNote } from "../../trace/clients/requests.ts";
+import { exitOf, isProcessStart } from "../../trace/faults/processes.ts";
+import { lifetimesOf } from "../../trace/faults/intervals.ts";
 
 /** The beginning of a fault may lie before the events that are held. */
 export const eventOf = (eventLog: EventLog, id: number): RecordedEvent | undefined =>
@@ -37,11 +39,11 @@ export function diskFaultAt(
 /** What made a process end, where `end` does not say it: the order to stop, or a fault of its disk. */
 export function actBehind(eventLog: EventLog, end: RecordedEvent): RecordedEvent | undefined {
   if (isLocal(end, "stop")) return orderToStop(eventLog, end.node, end);
-  if (!isLab(end, "exited")) return undefined;
-  const { node = "", signal, code } = detailOf(end, "exited");
-  const last = actsOn(eventLog, node, end).at(-1);
-  if (detailOf(last, "disk")["power-cut"] === true) return last;
-  return signal == null && code !== 0 ? diskFaultAt(eventLog, node, end, ["full", "fail"]) : undefined;
+  const exit = exitOf(end);
+  if (exit === undefined) return undefined;
+  const { powerCut, order } = lifetimesOf(eventLog).at(exit.node, end);
+  if (powerCut !== undefined && order?.name !== "kill") return powerCut;
+  return exit.cause === "error" ? diskFaultAt(eventLog, exit.node, end, ["full", "fail"]) : undefined;
 }
 
 /** The lab's order to stop, if the node had not been started again by this event. */
@@ -50,6 +52,6 @@ export function orderToStop(
   node: string,
   event: RecordedEvent,
 ): RecordedEvent | undefined {
-  const act = actsOn(eventLog, node, event).findLast((each) => isLab(each, "stop", "node-started"));
+  const act = actsOn(eventLog, node, event).findLast((each) => isLab(each, "stop") || isProcessStart(each));
   return act?.name === "stop" ? act : undefined;
 }

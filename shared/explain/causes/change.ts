@@ -8,10 +8,11 @@ import { listed } from "../../text/listed.ts";
 import { timeOrder } from "../../trace/event-log.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { isRequest } from "../../trace/clients/requests.ts";
-import { detailOf, isLab, isLocal } from "../../events/typed.ts";
+import { detailOf, isLocal } from "../../events/typed.ts";
 import type { Claim } from "../claims/claim.ts";
 import { claiming, type Sentence } from "../claims/sentence.ts";
 import { inOrder, type Inquiry, is, say } from "../explanation.ts";
+import { processStartOf } from "../../trace/faults/processes.ts";
 
 export interface Change {
   /** The send that is lost or late, or the lab's kill. */
@@ -149,9 +150,7 @@ function placeOfCrash(
   { differs, isUsual }: ChangedResult,
   node: NodeId,
 ): Sentence[] {
-  const restart = eventLog.lab.find(
-    (act) => isLab(act, "node-started") && detailOf(act, "node-started").node === node && act.id > hit.id,
-  );
+  const restart = eventLog.lab.find((act) => processStartOf(act).node === node && act.id > hit.id);
   const sent = eventLog
     .lane(node)
     .filter((event) => event.type === "send" && event.peer !== node && isTold(event))

@@ -16,6 +16,7 @@ import { reportsFailure } from "../../trace/proof.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { detailOf } from "../../events/typed.ts";
 import { isFailureNote, isReply, isRequest, requestOf } from "../../trace/clients/requests.ts";
+import { isExit } from "../../trace/faults/processes.ts";
 
 /** The most pressing question comes first. A request has the questions of its reply. */
 export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question[] =>
@@ -29,7 +30,7 @@ export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question
 function questionsOf(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
   const ask = (kind: Question["kind"], explain: () => Draft) => [{ kind, event, explain }];
   if (failureOf(event) !== null) return ask("failed request", () => explainFailure(inquiry, event));
-  const fault = event.name === "exited" ? actBehind(inquiry.eventLog, event) : undefined;
+  const fault = isExit(event) ? actBehind(inquiry.eventLog, event) : undefined;
   if (fault !== undefined) return ask("crash", () => explainCrash(inquiry, fault, event));
   const own = explainerOf(inquiry.eventLog).questions(inquiry, event);
   if (event.type !== "lost" || !readerOf(inquiry.eventLog).seesInside) return own;

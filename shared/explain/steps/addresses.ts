@@ -2,9 +2,9 @@
  * Names the nodes behind the addresses in a list of steps. Real servers speak of each other by ports, which the lab
  * draws anew for each run, so "SLAVEOF 127.0.0.1 31845" says nothing to a reader. It becomes "SLAVEOF ‹B›".
  */
-import { detailOf } from "../../events/typed.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import type { Step, StepList } from "./types.ts";
+import { processStartOf } from "../../trace/faults/processes.ts";
 
 const address = /\b(?:127\.0\.0\.1|localhost)[: ](\d+)\b/gu;
 
@@ -12,7 +12,7 @@ const address = /\b(?:127\.0\.0\.1|localhost)[: ](\d+)\b/gu;
 export function withNodeNames(list: StepList, eventLog: EventLog): StepList {
   const owners = new Map(
     eventLog.lab.flatMap((event) => {
-      const { node, ports = [] } = detailOf(event, "node-started");
+      const { node, ports = [] } = processStartOf(event);
       return ports.map((port) => [String(port), node] as const);
     }),
   );

@@ -14,10 +14,10 @@ import { endsDelayInHeal, isOfDelay } from "./delays.ts";
 import { type Candidate, isServing, type Scope, type TracedOperation } from "./source.ts";
 import { topicMatcher } from "./words.ts";
 import { counted } from "../../text/phrases.ts";
+import { isUnexpectedExit, processReports } from "../../trace/faults/processes.ts";
 
 const isFault = (event: RecordedEvent): boolean =>
-  event.node === labLane &&
-  (faultSentence(event, false) !== null || detailOf(event, "exited").expected === false);
+  event.node === labLane && (faultSentence(event, false) !== null || isUnexpectedExit(event));
 
 /** Changes of links within this time belong to one fault, if they are equal. Delays are joined more readily. */
 const togetherMs = 20;
@@ -46,7 +46,7 @@ function coversAllLinks({ lanes }: EventLog, faults: readonly RecordedEvent[]): 
   return nodes > 1 && links.size === nodes * (nodes - 1);
 }
 
-const ofProcesses = new Set(["kill", "stop", "exited", "restart", "pause", "resume"]);
+const ofProcesses = new Set(["kill", "stop", ...processReports, "restart", "pause", "resume"]);
 
 /** A run heals the network before its final reads, also when it has only hit processes, reset connections or delayed them. */
 function isIdleHeal(eventLog: EventLog, event: RecordedEvent): boolean {

@@ -7,6 +7,7 @@ import { type DetailOf, fieldOf, typed } from "../../events/typed.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { hasEndedProcess } from "../../trace/faults/same-command.ts";
 import type { TimedStep, Warn } from "./types.ts";
+import { exitOf, type ProcessExit } from "../../trace/faults/processes.ts";
 
 type DiskChange = Omit<Extract<Action, { readonly name: "disk" }>["value"], "node">;
 
@@ -58,6 +59,8 @@ class NodeReader {
   #seeOf(node: NodeId, machine: Machine, event: RecordedEvent) {
     const { at } = event;
     const { name, detail } = typed(event);
+    const exit = exitOf(event);
+    if (exit !== undefined) return this.#exited(machine, at, exit);
     // These need the node down, so its kill must not vanish into a quick restart.
     if (name === "wipe" || name === "old-disk") machine.ending = [];
     switch (name) {
@@ -69,9 +72,6 @@ class NodeReader {
       case "call":
         this.keepEndings();
         this.#step(at, { name, value: { node, request: detail.request } } as Action);
-        break;
-      case "exited":
-        this.#exited(node, machine, at, detail);
         break;
       case "restart": {
         const clock = detail.clock === "lose" ? "lose" : "keep";
@@ -127,13 +127,13 @@ class NodeReader {
   }
 
   /** An end that the lab did not ask for came from another terminal, or from a fault of the disk. */
-  #exited(node: NodeId, machine: Machine, at: TimeMs, { expected, code, signal }: DetailOf<"exited">): void {
-    const isKnown = expected === true || machine.ending.length > 0 || machine.exitedAt !== null;
+  #exited(machine: Machine, at: TimeMs, { node, isExpected, cause }: ProcessExit): void {
+    const isKnown = isExpected || machine.ending.length > 0 || machine.exitedAt !== null;
     machine.exitedAt = at;
     for (const step of machine.ending) if (step.endedAt === Infinity) step.endedAt = at;
-    if (isKnown || (signal === null && code !== 0 && Object.keys(machine.disk).length > 0)) return;
-    this.#step(at, { name: code === 0 ? "stop" : "kill", value: node });
-    if (signal === null && code !== 0) this.#warn(`${node} ended by itself. Here it is killed.`, at);
+    if (isKnown || (cause === "error" && Object.keys(machine.disk).length > 0)) return;
+    this.#step(at, { name: cause === "success" ? "stop" : "kill", value: node });
+    if (cause === "error") this.#warn(`${node} ended by itself. Here it is killed.`, at);
   }
 
   #disk(node: NodeId, machine: Machine, at: TimeMs, detail: DetailOf<"disk">): void {

@@ -6,6 +6,7 @@ import { type DetailOf, detailOf, fieldOf, isLab, typed } from "../../events/typ
 import type { RecordedEvent } from "../../events/event.ts";
 import { isSeen, parseDot } from "../../clock/dotted.ts";
 import { movesKeys, Replicas } from "./replicas.ts";
+import { isUnexpectedExit, isProcessStart } from "../../trace/faults/processes.ts";
 
 export interface Request {
   readonly op: "put" | "get" | "delete";
@@ -46,7 +47,7 @@ export function requestsOf(events: readonly RecordedEvent[]): Requests {
     const { node, op, key, at } = event;
     const { name, detail } = typed(event);
     if (movesKeys(event)) hasMoved = byId.size > 0;
-    if (isLab(event, "kill") || detailOf(event, "exited").expected === false)
+    if (isLab(event, "kill") || isUnexpectedExit(event))
       for (const open of byId.values())
         if (open.node === fieldOf(event, "node") && open.reply === null) fail(open, "unreachable", at);
     if (key === undefined || (op !== "put" && op !== "get" && op !== "delete")) continue;
@@ -114,7 +115,7 @@ function fail(request: Request, error: string, at: TimeMs): void {
  */
 function asClientsSaw(requests: Request[], events: readonly RecordedEvent[]): Request[] {
   // A real node may serve before the lab has recorded its start.
-  const starts = events.filter((event) => isLab(event, "restart", "node-started"));
+  const starts = events.filter((event) => isLab(event, "restart") || isProcessStart(event));
   for (const name of ["request-sent", "request-failed"] as const) {
     const unclaimed = new Set(requests);
     const byPlace = Map.groupBy(requests, placeOf);

@@ -36,6 +36,7 @@ import { ruleSteps } from "./rules.ts";
 import { hasInterruption } from "./timetable.ts";
 import { closest, steady, type Trial } from "./trial.ts";
 import type { KindSaving, Warn } from "./types.ts";
+import { isExit, isUnexpectedExit, processReports } from "../../trace/faults/processes.ts";
 
 export interface SavedScenario {
   /** The YAML file. */
@@ -55,7 +56,7 @@ export interface SaveWish {
 const notesMax = 5;
 /** Besides the acts on one node: the events of the lab that become steps, are named in a note, or do nothing to a cluster. */
 const knownActs: ReadonlySet<string> = new Set(
-  `cluster load pace note node-added node-started node-removed exited restart
+  `cluster load pace note node-added node-removed restart ${processReports.join(" ")}
   disk disk-copy clock old-disk damage link partition heal rule end-rule call connected lease-ended property-broken
   hand-mode hand-choice hand-all hand-pass hand-passed stood-still ${labNotes.join(" ")}`.split(/\s+/),
 );
@@ -257,7 +258,7 @@ export function untilClosing(events: readonly RecordedEvent[]): readonly Recorde
     if (node !== labLane) return false;
     if (name === "closing") return true;
     if (name === "kill" || name === "stop" || detailOf(event, "disk")["power-cut"] === true) ended.add(about);
-    return name === "exited" && !ended.delete(about) && detailOf(event, "exited").expected === true;
+    return isExit(event) && !ended.delete(about) && !isUnexpectedExit(event);
   });
   return closing === -1 ? events : events.slice(0, closing);
 }

@@ -15,6 +15,7 @@ import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { foldNetwork, isOfNetwork, type NetworkState } from "../../trace/faults/network.ts";
 import { type HintWait, hintWaits } from "./hint-waits.ts";
 import type { TimedStep } from "./types.ts";
+import { isUnexpectedExit } from "../../trace/faults/processes.ts";
 
 type Wait = Pick<Step, "after" | "when" | "within">;
 
@@ -206,7 +207,7 @@ class Pauses {
     use.hasNoticed ||= name === "move" || (name === "member" && detail.status !== "suspect");
     use.hasTakenTime ||= name === "member" && detail.status === "dead";
     use.hasTakenTime ||= name === "raft-role" && detail.role === "leader" && isAfterFault;
-    use.hasTakenTime ||= name === "exited" && detail.expected === false;
+    use.hasTakenTime ||= isUnexpectedExit(event);
     if (!isOfHand) return;
     use.hasTakenTime ||=
       name === "hint-kept" || name === "hints-delivered" || (name === "stored" && isAfterFault);

@@ -4,7 +4,9 @@ import type { Scenario } from "../../scenario/schema.ts";
 import { stepOf } from "../../trace/steps.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { EventLog, timeOrder } from "../../trace/event-log.ts";
-import { detailOf, fieldOf } from "../../events/typed.ts";
+import { detailOf } from "../../events/typed.ts";
+import { exitOf } from "../../trace/faults/processes.ts";
+import { lifetimesOf } from "../../trace/faults/intervals.ts";
 
 export interface Shot {
   readonly scenario: Scenario;
@@ -39,11 +41,10 @@ export class Moments {
   get #end(): RecordedEvent | undefined {
     const { lab } = this.eventLog;
     const isAsked = (exit: RecordedEvent) =>
-      lab.findLast((act) => act.name !== "exited" && fieldOf(act, "node") === fieldOf(exit, "node"))?.name ===
-      "stop";
+      lifetimesOf(this.eventLog).at(exitOf(exit)!.node, exit).order !== undefined;
     const exit = lab
       .slice(lab.findLastIndex(({ name }) => name === "step"))
-      .find((event) => detailOf(event, "exited").code === 0 && !isAsked(event));
+      .find((event) => exitOf(event)?.cause === "success" && !isAsked(event));
     return exit && this.inTime[this.inTime.indexOf(exit) - 1];
   }
 

@@ -9,6 +9,7 @@ import { togetherMs } from "../../trace/faults/network.ts";
 import { detailOf, fieldOf, isLab, isLocal } from "../../events/typed.ts";
 import { actsDuring, momentsOf, type TimedFault } from "./timed.ts";
 import type { DrawnFault } from "./types.ts";
+import { lifetimesOf } from "../../trace/faults/intervals.ts";
 
 type Down = Extract<Band, { kind: "down" }>;
 
@@ -69,14 +70,8 @@ export function stoppingFaults(eventLog: EventLog, from: TimeMs, until: TimeMs):
   });
 }
 
-/** A real process dies within this time after the lab has ordered a power cut. */
-const powerCutMsMax = 5_000;
-
 function endLabel(eventLog: EventLog, { node, from, event, signs }: Down): string {
-  const before = actsDuring(eventLog, from - powerCutMsMax, from).findLast(
-    (act) => act.id < event && fieldOf(act, "node") === node,
-  );
-  if (detailOf(before, "disk")["power-cut"] === true) return "power cut";
+  if (lifetimesOf(eventLog).at(node, { at: from, id: event }).powerCut !== undefined) return "power cut";
   const how = signs.findLast((sign) => sign.how !== "removed")?.how ?? "stopped";
   const hasLeft =
     how === "stopped" && signs.some((sign) => sign.how === "removed" && sign.at - from < togetherMs);

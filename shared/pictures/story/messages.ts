@@ -17,6 +17,7 @@ import { carriedBy, heldAt, type Values } from "./values.ts";
 import { writtenArrow } from "./written.ts";
 import { isHeld } from "../../trace/outside.ts";
 import { waitsByHand } from "../../trace/hand.ts";
+import { isUnexpectedExit } from "../../trace/faults/processes.ts";
 
 /** `key`: the key that `values` are of. */
 export function arrowOf(
@@ -95,7 +96,7 @@ function endingOf(
       : met(complete.last, ends(peer)));
   // The simulator records the loss of each message that finds its receiver dead.
   const exit = death ? complete?.event(death.cause.event) : undefined;
-  if (detailOf(exit, "exited").expected === false && send.at < exit!.at)
+  if (isUnexpectedExit(exit) && send.at < exit!.at)
     return { event: send, fate: "lost", hasArrived: true, ...death };
   return { event: send, fate: death ? "lost" : "under way", ...death };
 }

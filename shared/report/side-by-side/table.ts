@@ -3,10 +3,10 @@
  * exported page print the same table. A column has one run for each seed. Columns may have different faults.
  */
 import { counted, ordinal } from "../../text/phrases.ts";
-import { nodesLabel } from "../../trace/faults/labels.ts";
-import { anomalyLabels, caveats, countAt, groupsOf } from "../../trace/impact/table.ts";
+import { anomalyLabels, caveats, describeUnseen } from "../../trace/impact/table.ts";
 import { countRow, noFigure, type Row, type Samples, shareRow, timeRow } from "./rows.ts";
 import type { RunFigures } from "../../trace/outline/run-figures.ts";
+import { countAt, groupLabel, groupsOf, type NodeGroup } from "../../trace/impact/groups.ts";
 
 /** Of more faults, those with the most failed requests are listed. */
 const faultsMax = 12;
@@ -41,7 +41,7 @@ export interface SideBySide {
 }
 
 /** Faults of two runs are the same if their titles and turns are. A run's first fault of a title has turn 1. */
-type FaultFigures = RunFigures["faults"][number] & { readonly turn: number; readonly place: number };
+type FaultFigures = RunFigures["intervals"][number] & { readonly turn: number; readonly place: number };
 
 /** One fault, in each run that has it. */
 interface MatchedFault {
@@ -53,9 +53,9 @@ const keyOf = ({ title, turn }: FaultFigures): string => `${turn} ${title}`;
 const kinds = ["reads", "writes"] as const;
 
 function faultsIn({ runs }: Column): FaultFigures[] {
-  return runs.flatMap(({ faults }) => {
+  return runs.flatMap(({ intervals }) => {
     const turns = new Map<string, number>();
-    return faults.map((fault, place) => {
+    return intervals.map((fault, place) => {
       const turn = (turns.get(fault.title) ?? 0) + 1;
       turns.set(fault.title, turn);
       return { ...fault, turn, place };
@@ -83,12 +83,13 @@ function describeFault({ found }: MatchedFault): string {
 function faultSection(fault: MatchedFault, whole: Samples): Section {
   const { samples, found } = fault;
   const { sides } = found[0]!;
-  const isAside = (nodes: readonly string[]) => sides.length === 1 && !sides[0]!.includes(nodes[0]!);
+  const isAside = ({ state, nodes }: NodeGroup) =>
+    state === "running" && sides.length === 1 && !sides[0]!.includes(nodes[0]!);
   const groups = groupsOf(samples.flat(), sides).sort((a, b) => Number(isAside(a)) - Number(isAside(b)));
-  const nameOf = (nodes: readonly string[]) =>
-    isAside(nodes) && groups.length > 1 ? "the others" : nodesLabel(nodes);
+  const nameOf = (group: NodeGroup) =>
+    groupLabel(group, groups, isAside(group) && groups.length > 1 ? "the others" : undefined);
   const failures = samples.flat().some(({ failed }) => failed > 0)
-    ? groups.map((nodes) => shareRow(`failed at ${nameOf(nodes)}`, samples, (each) => countAt(each, nodes)))
+    ? groups.map((group) => shareRow(`failed at ${nameOf(group)}`, samples, (each) => countAt(each, group)))
     : [shareRow("failed", samples, (each) => each)];
   const slowed = kinds.filter((kind) => {
     const medians = (of: Samples) => of.flat().flatMap((each) => each[kind]?.medianMs ?? []);
@@ -162,8 +163,11 @@ export function sideBySide(columns: readonly Column[], { headline, conditions, n
   const isLacking = listed.some(({ samples }) =>
     samples.some((seeds, column) => seeds.length === 0 && whole[column]!.length > 0),
   );
+  const partlySeen = columns.flatMap(({ runs }) => runs.filter((run) => run.whole.witness !== "client"));
+  const unavailable = partlySeen.flatMap(({ intervals }) => intervals.flatMap((each) => each.unavailable));
+  const unseen = describeUnseen(whole.flat(), [...new Set(unavailable)]);
   return {
-    headline,
+    headline: unseen === null ? headline : `${headline}. ${unseen}`,
     conditions: conditions.join(" · "),
     columns: columns.map(({ title, about = [] }) => ({ title, about: about.join(" · ") })),
     sections: [...listed.map((fault) => faultSection(fault, whole)), wholeSection(columns, whole)],

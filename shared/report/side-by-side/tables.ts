@@ -41,7 +41,7 @@ export function experimentTable(experiment: Experiment): SideBySide {
     runs,
   }));
   // A count would lack the faults that are over at once.
-  const hasFaults = columns.some(({ runs }) => runs.some(({ faults }) => faults.length > 0));
+  const hasFaults = columns.some(({ runs }) => runs.some(({ intervals }) => intervals.length > 0));
   const played = counted(requests, "request") + (hasFaults ? " and the same faults" : "");
   return sideBySide(columns, {
     headline: `The same ${played}, under ${counted(columns.length, "setting")}`,

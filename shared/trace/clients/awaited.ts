@@ -7,7 +7,7 @@ import type { EventLog } from "../event-log.ts";
 import { handPeriod, isOutstanding, momentAfter } from "../hand.ts";
 import { isReply, requestOf } from "./requests.ts";
 import { eventsOfRequest } from "../search/subjects.ts";
-import { detailOf } from "../../events/typed.ts";
+import { lifetimesOf } from "../faults/intervals.ts";
 
 interface Awaited {
   /** "waits, 1 of W = 2 copies" */
@@ -22,9 +22,8 @@ export function awaitedBy(eventLog: EventLog, began: RecordedEvent, until: TimeM
   const [now, request] = [momentAfter(until), requestOf(began)];
   if (request === undefined || handPeriod(eventLog, now) === undefined) return null;
   const events = eventsOfRequest(eventLog, request).filter(({ at }) => at <= now.at);
-  const isExit = (act: RecordedEvent) =>
-    act.at >= began.at && act.at <= now.at && detailOf(act, "exited").node === began.node;
-  if (events.some(isReply) || eventLog.lab.some(isExit)) return null;
+  const exits = lifetimesOf(eventLog).exitsOf(began.node);
+  if (events.some(isReply) || exits.some(({ at }) => began.at <= at && at <= now.at)) return null;
   const need = readerOf(eventLog).needOf?.(eventLog, { began, events, until });
   if (need === undefined) return null;
   const at = until ?? eventLog.last;

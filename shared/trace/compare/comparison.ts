@@ -8,8 +8,9 @@ import { isProof } from "../proof.ts";
 import { type EventLog, timeOrder } from "../event-log.ts";
 import { type Change, changesOf, isBackground, outcomeOf } from "./likeness.ts";
 import { type Entry, entryOf, outOfOrder, pair, rounds } from "./pairing.ts";
-import { detailOf, fieldOf } from "../../events/typed.ts";
+import { fieldOf } from "../../events/typed.ts";
 import { isClientNote } from "../clients/requests.ts";
+import { isProcessStart, processStartOf } from "../faults/processes.ts";
 
 export const sides = ["left", "right"] as const;
 export type Side = (typeof sides)[number];
@@ -127,8 +128,7 @@ function kindOf(event: RecordedEvent): DifferenceKind {
 
 function settingsOf({ lab }: EventLog): Detail {
   const { name: _, replication, ...cluster } = lab.find(({ name }) => name === "cluster")?.detail ?? {};
-  const started = lab.find(({ name }) => name === "node-started");
-  const { clockStore } = detailOf(started, "node-started");
+  const { clockStore } = processStartOf(lab.find(isProcessStart));
   return {
     ...cluster,
     ...(isRecord(replication) && replication),

@@ -8,12 +8,13 @@ import type { Detail, Json, RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../event-log.ts";
 import { detailOf, type FieldName } from "../../events/typed.ts";
 import { withoutExplanation } from "../proof.ts";
+import { isUnexpectedExit, processReports } from "../faults/processes.ts";
 
 const subjectFields: readonly FieldName[] = ["node", "about", "status", "text", "target"];
 
 const routine = new Set([
   "cluster",
-  "node-started",
+  ...processReports,
   "recovered",
   "effect",
   "move",
@@ -28,7 +29,7 @@ const routine = new Set([
 export function isBackground(eventLog: EventLog, event: RecordedEvent): boolean {
   const { type, name, op } = event;
   if (type !== "local") return op === "consensus" || !carriesDataIn(eventLog)(event);
-  if (name === "exited") return detailOf(event, "exited").expected === true;
+  if (isUnexpectedExit(event)) return false;
   return name === "member" ? detailOf(event, "member").previous === null : routine.has(name);
 }
 

@@ -24,7 +24,7 @@ export const stopsLink = (band: Band, link: string, at: TimeMs = -Infinity): boo
     : band.kind === "link" && band.isBlocked && band.link === link;
 
 /** When a band stops being a fault; null while it is one. A removed node stays down, but nobody misses it. */
-export const faultEndOf = (band: Band): TimeMs | null =>
+export const faultEndOf = (band: Interval): TimeMs | null =>
   (band.kind === "down" ? band.signs.find(({ how }) => how === "removed")?.at : undefined) ?? band.to;
 
 /** The bands as they were at a moment: nothing in them tells of what happened later. */

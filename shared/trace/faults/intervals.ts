@@ -1,6 +1,7 @@
 /**
  * Fault intervals: the list of what was broken in a session, from which event to which. The timeline's bands
- * (./bands.ts), the faults at a moment (./in-force.ts) and the faults of a verdict (./cases.ts) all read it.
+ * (./bands.ts), the faults at a moment (./in-force.ts) and the faults of a verdict (./cases.ts) all read it. With the
+ * lifetimes of processes (./lifetimes.ts) it is the fault model, which the outline follows event by event.
  *
  * Few events begin or end an interval. So they are kept apart as they arrive, and folded again when one is added.
  *
@@ -24,7 +25,8 @@ import {
   type NetworkState,
 } from "./network.ts";
 import { type DownStatus, isDown, type ModelNodeStatus, type ProcessTurn, turnOf } from "./processes.ts";
-import { type DetailOf, detailOf, typed } from "../../events/typed.ts";
+import { type DetailOf, detailOf, typed, isLab } from "../../events/typed.ts";
+import { Lifetimes } from "./lifetimes.ts";
 
 export type Interval = {
   readonly from: TimeMs;
@@ -99,28 +101,33 @@ export const changesFaults = (event: RecordedEvent): boolean =>
   (event.node === labLane &&
     (isOfNetwork(event) || acts.has(event.name) || faultEvent(event.name)?.chip !== undefined));
 
+/** The order to stop begins no interval, but it belongs to the lifetime of its process. */
+export const changesModel = (event: RecordedEvent): boolean => changesFaults(event) || isLab(event, "stop");
+
 const followerOf = oncePer((eventLog: EventLog) => {
   let changes: RecordedEvent[] = [];
-  let intervals: readonly Interval[] | null = null;
+  let model: FaultModel | null = null;
   const again = () => {
-    changes = eventLog.lasting.filter(changesFaults).sort(timeOrder);
-    intervals = null;
+    changes = eventLog.lasting.filter(changesModel).sort(timeOrder);
+    model = null;
   };
   const later = (event: RecordedEvent) => {
-    if (!changesFaults(event) || eventLog.isLasting(event)) return;
+    if (!changesModel(event) || eventLog.isLasting(event)) return;
     insertSorted(changes, event, timeOrder);
-    intervals = null;
+    model = null;
   };
   const following = new Following(eventLog, { again, later });
   again();
-  return (): readonly Interval[] => {
+  return (): FaultModel => {
     following.catchUp();
-    return (intervals ??= new Fold(eventLog).over(changes));
+    return (model ??= new FaultModel(eventLog).over(changes));
   };
 });
 
 /** In the order in which they began. The same array until an event arrives that can change it. */
-export const faultIntervals = (eventLog: EventLog): readonly Interval[] => followerOf(eventLog)();
+export const faultIntervals = (eventLog: EventLog): readonly Interval[] => followerOf(eventLog)().intervals;
+
+export const lifetimesOf = (eventLog: EventLog): Lifetimes => followerOf(eventLog)().lifetimes;
 
 type Of<Kind extends Interval["kind"]> = Mutable<Extract<Interval, { readonly kind: Kind }>>;
 
@@ -134,9 +141,11 @@ const endedBy = ({ at, id }: Moment) => ({ to: at, endEvent: id });
 const silenceMsMax = 10_000;
 
 /** Follows the state of network and processes, and begins and ends intervals where that changes. */
-class Fold {
-  readonly #eventLog: EventLog;
+export class FaultModel {
+  readonly lifetimes = new Lifetimes();
+  readonly #eventLog: EventLog | undefined;
   readonly #all: Interval[] = [];
+  readonly #byEvent = new Map<number, readonly Interval[]>();
   /** Those that have not ended, by subject. Oldest first. */
   readonly #open = new Map<string, readonly Interval[]>();
   readonly #network: NetworkState = { partition: null, links: new Map() };
@@ -153,31 +162,49 @@ class Fold {
   /** When the lab connected to each node, if no gap was reported since. */
   readonly #connectedAt = new Map<NodeId, TimeMs>();
 
-  constructor(eventLog: EventLog) {
+  /** Without an event log, an open gap begins when the lab noticed it. */
+  constructor(eventLog?: EventLog) {
     this.#eventLog = eventLog;
   }
 
-  over(changes: readonly RecordedEvent[]): readonly Interval[] {
-    for (const [index, event] of changes.entries()) {
-      const turn = turnOf(event, (node) => this.#statuses.get(node));
-      if (turn !== null) {
-        this.#followProcess(turn, event);
-        this.#followConnection(turn, event);
-      }
-      if (event.node !== labLane) continue;
-      if (event.name === "gap") this.#gap(event);
-      this.#followSettings(event);
-      if (!isOfNetwork(event)) continue;
-      foldNetwork(this.#network, event);
-      if (!isReplacement(event, changes[index + 1])) this.#followPartition(event);
-      this.#followLinks(event);
-    }
-    for (const gap of this.#unheard.values()) this.#insert(gap);
+  get intervals(): readonly Interval[] {
     return this.#all;
+  }
+
+  intervalsBegunBy(event: number): readonly Interval[] {
+    return this.#byEvent.get(event) ?? [];
+  }
+
+  latestDowntime(node: string): Interval | undefined {
+    return this.#all.findLast((each) => each.kind === "down" && each.node === node);
+  }
+
+  over(changes: readonly RecordedEvent[]): this {
+    for (const [index, event] of changes.entries()) this.take(event, changes[index + 1]);
+    for (const gap of this.#unheard.values()) this.#insert(gap);
+    return this;
+  }
+
+  /** Takes the events of `changesModel` in the order of time. */
+  take(event: RecordedEvent, next?: RecordedEvent): void {
+    const turn = turnOf(event, (node) => this.#statuses.get(node));
+    this.lifetimes.take(event, turn);
+    if (turn !== null) {
+      this.#followProcess(turn, event);
+      this.#followConnection(turn, event);
+    }
+    if (event.node !== labLane) return;
+    if (event.name === "gap") this.#gap(event);
+    this.#followSettings(event);
+    if (!isOfNetwork(event)) return;
+    foldNetwork(this.#network, event);
+    if (!isReplacement(event, next)) this.#followPartition(event);
+    this.#followLinks(event);
   }
 
   #begin(interval: Interval): void {
     this.#all.push(interval);
+    this.#byEvent.set(interval.event, [...this.intervalsBegunBy(interval.event), interval]);
     const subject = subjectOf(interval);
     this.#open.set(subject, [...(this.#open.get(subject) ?? []), interval]);
   }
@@ -214,7 +241,7 @@ class Fold {
     this.#connectedAt.delete(node);
     const cause = disconnected !== null ? "lost" : isUnmet ? "unmet" : "overflow";
     // A node that had stopped has started again at some time in the gap.
-    const down = this.#all.findLast((each) => each.kind === "down" && each.node === node);
+    const down = this.latestDowntime(node);
     if (down !== undefined && (down.to ?? Infinity) > from && down.from < to)
       this.#end({ at: Math.max(down.from, from), id }, [down]);
     const events = detail.events ?? null;
@@ -223,8 +250,8 @@ class Fold {
 
   /** The gap begins after the last event that arrived, and not when the lab noticed. */
   #openGap(node: NodeId, { id, at }: RecordedEvent): Of<"gap"> {
-    const [start, end] = this.#eventLog.span(node, at - silenceMsMax, at);
-    const from = start < end ? this.#eventLog.lane(node)[end - 1]!.at : at;
+    const [start, end] = this.#eventLog?.span(node, at - silenceMsMax, at) ?? [0, 0];
+    const from = start < end ? this.#eventLog!.lane(node)[end - 1]!.at : at;
     return { kind: "gap", node, ...begunBy({ at: from, id }), cause: "lost", disconnected: id, events: null };
   }
 

@@ -1,15 +1,53 @@
 /**
- * What an event says about a node's process: whether it starts, runs, is paused or has ended, and how. All views use
- * this module, so that a node is never down on the timeline while it runs on the map.
+ * What an event says about a node's process: whether it starts, runs, is paused or has ended, and how. Views read the
+ * lab's reports of processes only through this module, so that they agree on each node's state.
  */
 import type { NodeId } from "../../ids.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { detailOf, fieldOf } from "../../events/typed.ts";
+import { detailOf, fieldOf, isLab, type DetailOf } from "../../events/typed.ts";
 
 export interface ProcessTurn {
   readonly node: NodeId;
   readonly status: ModelNodeStatus;
 }
+
+/** The lab's events that report a process instead of acting on it. */
+export const processReports: readonly string[] = ["node-started", "exited"];
+
+/** The lab reports that a process is ready to serve. */
+export const isProcessStart = (event: RecordedEvent): boolean => isLab(event, "node-started");
+
+/** Empty for any other event. */
+export const processStartOf = (event: RecordedEvent | undefined): DetailOf<"node-started"> =>
+  detailOf(event, "node-started");
+
+export interface ProcessExit {
+  readonly node: NodeId;
+  readonly status: "killed" | "stopped" | "failed";
+  /** "error" and "success": the process ended itself, with such an exit code. */
+  readonly cause: "SIGTERM" | "signal" | "error" | "success";
+  /** False when the lab did not ask for it. */
+  readonly isExpected: boolean;
+}
+
+export const isExit = (event: RecordedEvent): boolean => isLab(event, "exited");
+
+export function exitOf(event: RecordedEvent | undefined): ProcessExit | undefined {
+  if (event === undefined || !isExit(event)) return undefined;
+  const { node = "a node", signal, code, expected } = detailOf(event, "exited");
+  // A simulated node that ends itself with a failure, as an algorithm's does in a crash, counts as expected.
+  const isClean = code === 0 || (expected === true && code !== 1);
+  const ownCause = code === 0 ? "success" : "error";
+  return {
+    node: node as NodeId,
+    status: signal === "SIGKILL" ? "killed" : isClean ? "stopped" : "failed",
+    cause: signal == null ? ownCause : signal === "SIGTERM" ? signal : "signal",
+    isExpected: expected !== false,
+  };
+}
+
+export const isUnexpectedExit = (event: RecordedEvent | undefined): boolean =>
+  exitOf(event)?.isExpected === false;
 
 const ofLab: Readonly<Record<string, ModelNodeStatus>> = {
   "node-added": "starting",
@@ -36,7 +74,8 @@ export function turnOf(
   }
   const node = fieldOf(event, "node") as NodeId | undefined;
   if (node === undefined) return null;
-  if (name === "exited") return { node, status: exitOf(event, before(node)) };
+  const exit = exitOf(event);
+  if (exit !== undefined) return { node, status: statusAfter(exit, before(node)) };
   if (name === "disconnected") return { node, status: silenceOf(event, before(node)) };
   return Object.hasOwn(ofLab, name) ? { node, status: ofLab[name]! } : null;
 }
@@ -48,14 +87,8 @@ function silenceOf(event: RecordedEvent, before: ModelNodeStatus | undefined): M
 }
 
 /** A removed node stays removed, and a failed leave stays failed, however the process ended. */
-function exitOf(event: RecordedEvent, before: ModelNodeStatus | undefined): ModelNodeStatus {
-  const { signal, code, expected } = detailOf(event, "exited");
-  if (before === "removed" || before === "leave failed") return before;
-  if (signal === "SIGKILL" || before === "killed") return "killed";
-  // A simulated node that ends itself with a failure, as an algorithm's does in a crash, counts as expected.
-  if (code === 1) return "failed";
-  return expected === true || code === 0 ? "stopped" : "failed";
-}
+const statusAfter = ({ status }: ProcessExit, before: ModelNodeStatus | undefined): ModelNodeStatus =>
+  before === "removed" || before === "leave failed" || before === "killed" ? before : status;
 
 const down = ["killed", "stopped", "leave failed", "failed", "removed"] as const;
 export type DownStatus = (typeof down)[number];

@@ -6,6 +6,7 @@
  */
 import type { TimeMs } from "../../ids.ts";
 import type { TimeSpan } from "../search/subject.ts";
+import type { ProcessState } from "../faults/lifetimes.ts";
 
 /**
  * Who has seen how a request ended. "node": it may come from a client outside the lab. "old": the recording is older
@@ -17,6 +18,8 @@ export type Witness = "client" | "node" | "old" | "part";
 export interface ClientOutcome {
   readonly kind: "read" | "write";
   readonly node: string;
+  /** Absent if the node ran for as long as the request lasted. */
+  readonly state?: ProcessState;
   /** When it began. It belongs to the span that has this time. */
   readonly at: TimeMs;
   readonly endedAt: TimeMs;
@@ -55,6 +58,8 @@ interface Percentiles {
 export interface Figures extends RequestCount {
   /** By the node that was asked. */
   readonly byNode: Readonly<Record<string, RequestCount>>;
+  /** The same, by the state of that node. It is "running" if the node ran for as long as the request lasted. */
+  readonly byState: { readonly [State in ProcessState]?: Readonly<Record<string, RequestCount>> };
   /** Of the successful ones. Null when there is none. */
   readonly reads: Percentiles | null;
   readonly writes: Percentiles | null;
@@ -99,6 +104,18 @@ const countOf = (outcomes: readonly ClientOutcome[]): RequestCount => ({
   unknown: outcomes.filter(({ isUnknown }) => isUnknown).length,
 });
 
+function grouped<Value>(
+  outcomes: readonly ClientOutcome[],
+  keyOf: (outcome: ClientOutcome) => string,
+  valueOf: (group: readonly ClientOutcome[]) => Value,
+): Record<string, Value> {
+  const groups = Map.groupBy(outcomes, keyOf);
+  return Object.fromEntries([...groups.keys()].sort().map((key) => [key, valueOf(groups.get(key)!)]));
+}
+
+const countByNode = (outcomes: readonly ClientOutcome[]): Figures["byNode"] =>
+  grouped(outcomes, ({ node }) => node, countOf);
+
 /** The span includes `from` and excludes `to`. The facts may be in any order, and may lie outside it. */
 export function figuresOf(facts: readonly Fact[], { from, to }: TimeSpan): Figures {
   const within = facts.filter(({ at }) => from <= at && at < to);
@@ -107,11 +124,11 @@ export function figuresOf(facts: readonly Fact[], { from, to }: TimeSpan): Figur
     .filter(({ isOk }) => !isOk)
     .sort((a, b) => a.at - b.at)
     .at(-1);
-  const byNode = Map.groupBy(outcomes, ({ node }) => node);
   const count = (wanted: AnomalyFact["kind"]) => within.filter(({ kind }) => kind === wanted).length;
   return {
     ...countOf(outcomes),
-    byNode: Object.fromEntries([...byNode.keys()].sort().map((node) => [node, countOf(byNode.get(node)!)])),
+    byNode: countByNode(outcomes),
+    byState: grouped(outcomes, ({ state }) => state ?? "running", countByNode),
     reads: percentilesOf(outcomes.filter(({ isOk, kind }) => isOk && kind === "read")),
     writes: percentilesOf(outcomes.filter(({ isOk, kind }) => isOk && kind === "write")),
     longestGapMs: outcomes.length === 0 ? null : longestGapMs(outcomes, to),

@@ -33,6 +33,8 @@ export interface FaultImpact extends Pick<FaultPeriod, "sides">, Pick<Phases, "a
   /** Both are null while the fault lasts. */
   readonly after: Figures | null;
   readonly endedAt: TimeMs | null;
+  /** The nodes that did not run throughout the time of its headline. */
+  readonly unavailable: readonly string[];
   /** The recording of a joined cluster lacks events of this time. */
   readonly hasGap?: boolean;
   /** It was over at once, like a wiped disk or the kill of a restart. */

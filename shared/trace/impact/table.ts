@@ -4,10 +4,10 @@
  */
 import { counted, withCommas } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
-import { naturalOrder } from "../event-log.ts";
 import { nodesLabel } from "../faults/labels.ts";
 import type { Figures, RequestCount } from "./figures.ts";
 import type { FaultImpact } from "./phases.ts";
+import { countAt, groupLabel, groupsOf, type NodeGroup } from "./groups.ts";
 
 /** Of fewer requests, a share is given as two counts. */
 const percentFrom = 20;
@@ -42,19 +42,6 @@ export function describeMs(ms: number | null | undefined): string {
   return ms < 1 ? "< 1 ms" : duration(Math.round(ms));
 }
 
-export function countAt({ byNode }: Figures, nodes: readonly string[]): RequestCount {
-  const sum = (what: keyof RequestCount) => nodes.reduce((all, node) => all + (byNode[node]?.[what] ?? 0), 0);
-  return { requests: sum("requests"), failed: sum("failed"), unknown: sum("unknown") };
-}
-
-/** Without sides, or with sides that share a node, each node stands alone. */
-export function groupsOf(columns: readonly Figures[], sides: FaultImpact["sides"]): string[][] {
-  const asked = [...new Set(columns.flatMap(({ byNode }) => Object.keys(byNode)))].sort(naturalOrder);
-  const isDivided = sides.length > 0 && new Set(sides.flat()).size === sides.flat().length;
-  const sideOf = (node: string) => (isDivided ? sides.findIndex((side) => side.includes(node)) : node);
-  return [...Map.groupBy(asked, sideOf).values()];
-}
-
 export const anomalyLabels = [
   ["stale read", "stale reads"],
   ["conflict", "conflicts"],
@@ -77,21 +64,21 @@ function rowsOf(columns: readonly Figures[], { sides, findsStaleReads = false }:
   const badRow = (label: string, count: (each: Figures) => number) =>
     row(label, (each) => withCommas(count(each)), count);
   const groups = columns.some(({ failed }) => failed > 0) ? groupsOf(columns, sides) : [];
-  const inDoubt = groups.filter((nodes) => columns.some((each) => countAt(each, nodes).unknown > 0));
-  const partRow = (nodes: string[], text: (count: RequestCount) => string, isBad: boolean): TableRow => ({
+  const inDoubt = groups.filter((group) => columns.some((each) => countAt(each, group).unknown > 0));
+  const partRow = (group: NodeGroup, text: (count: RequestCount) => string, isBad: boolean): TableRow => ({
     ...row(
-      `at ${nodesLabel(nodes)}`,
-      (each) => text(countAt(each, nodes)),
-      (each) => (isBad ? countAt(each, nodes).failed : 0),
+      `at ${groupLabel(group, groups)}`,
+      (each) => text(countAt(each, group)),
+      (each) => (isBad ? countAt(each, group).failed : 0),
     ),
     isPart: true,
   });
   return [
     row("requests", ({ requests }) => withCommas(requests)),
     badRow("failed", ({ failed }) => failed),
-    ...groups.map((nodes) => partRow(nodes, describeShare, true)),
+    ...groups.map((group) => partRow(group, describeShare, true)),
     ...(inDoubt.length > 0 ? [row("of these, unknown", describeUnknown)] : []),
-    ...inDoubt.map((nodes) => partRow(nodes, describeUnknown, false)),
+    ...inDoubt.map((group) => partRow(group, describeUnknown, false)),
     ...(["reads", "writes"] as const)
       .filter((kind) => columns.some((each) => each[kind] !== null))
       .flatMap((kind) => [
@@ -124,27 +111,43 @@ export function impactSummary(impact: FaultImpact): string | null {
   return `${impact.isBrief === true ? withCommas(count.failed) : describeShare(count)} failed`;
 }
 
+/** A node that does not run records no request, and the lab records only its own. Null if none can be missing. */
+export function describeUnseen(
+  columns: readonly (Figures | null)[],
+  unavailable: readonly string[],
+): string | null {
+  const witness = columns.find((each) => each?.witness === "node" || each?.witness === "old")?.witness;
+  if (witness === undefined || unavailable.length === 0) return null;
+  return `Requests ${witness === "node" ? "from outside the lab " : ""}to ${nodesLabel(unavailable)} may be missing.`;
+}
+
 function headlineOf(impact: FaultImpact): string {
   const [{ during, isBrief = false }, count] = [impact, countOf(impact)];
   const when = `${isBrief ? (during.requests === 0 ? "after" : "during or after") : "during"} this fault`;
-  if (count.failed === 0) return `No request failed ${when}.`;
-  return isBrief || count.requests < percentFrom
-    ? `${withCommas(count.failed)} of ${counted(count.requests, "request")} failed ${when}.`
-    : `${describeShare(count)} of the requests failed ${when}.`;
+  const unseen =
+    describeUnseen([impact.before, during, impact.after], impact.unavailable) ??
+    (impact.hasGap === true ? "Some requests may be missing." : null);
+  const noun = unseen === null ? "request" : "recorded request";
+  const share =
+    isBrief || count.requests < percentFrom
+      ? `${withCommas(count.failed)} of ${counted(count.requests, noun)}`
+      : `${describeShare(count)} of the ${noun}s`;
+  return `${count.failed === 0 ? `No ${noun}` : share} failed ${when}.${unseen === null ? "" : ` ${unseen}`}`;
 }
 
 export const caveats = {
   client: [],
   part: ["This page has only a part of the requests. session.lightcone has them all."],
-  node: ["Any requests from outside the lab are counted as the nodes saw them."],
+  node: ["Requests from outside the lab count as the nodes saw them: they may be late or missing."],
   old: ["This older recording has the nodes' view. It may lack requests to a node that was down or paused."],
 } as const;
 
-function notesOf({ alongside, after, endedAt }: FaultImpact): string[] {
+function notesOf({ alongside, after, endedAt, unavailable }: FaultImpact): string[] {
   const more = alongside.length - namedMax;
   const others = [...alongside.slice(0, namedMax), ...(more > 0 ? [`and ${more} more`] : [])];
   if (others.length > 0) return [`It overlaps with: ${others.join("; ")}.`];
-  if (after?.lastFailedAt == null) return [];
+  // A node that resumes records the requests that waited for it as if they began then.
+  if (after?.lastFailedAt == null || describeUnseen([after], unavailable) !== null) return [];
   return [`The last failed request began ${duration(after.lastFailedAt - endedAt!)} after the fault ended.`];
 }
 

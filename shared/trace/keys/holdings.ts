@@ -7,6 +7,7 @@ import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { none } from "../../lists.ts";
 import { memoise, oncePer } from "../../memoise.ts";
 import { type DetailOf, detailOf, fieldOf, isLab, typed } from "../../events/typed.ts";
+import { isUnexpectedExit } from "../faults/processes.ts";
 
 export interface CopyReport {
   readonly key: Key;
@@ -114,7 +115,7 @@ export function harmsDisk(act: RecordedEvent): boolean {
 
 /** Whether this act of the lab ends a process, which loses what it has only in memory. */
 export const endsProcess = (act: RecordedEvent): boolean =>
-  isLab(act, "kill", "stop") || detailOf(act, "exited").expected === false;
+  isLab(act, "kill", "stop") || isUnexpectedExit(act);
 
 /** Whether the event lists everything that the node holds, whatever was known before. */
 export const listsAllKeys = (event: RecordedEvent) =>

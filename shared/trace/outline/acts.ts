@@ -10,6 +10,7 @@ import { labSentence } from "../words/lab-sentences.ts";
 import { linkOf, partitionOf } from "../faults/network.ts";
 import { type DetailOf, detailOf, fieldOf, typed } from "../../events/typed.ts";
 import type { RowKind } from "./types.ts";
+import { exitOf } from "../faults/processes.ts";
 
 /** A fault has a name such as "disk node-1". An act ends those with one of its names, or with one as their first word. */
 export interface Act {
@@ -17,13 +18,15 @@ export interface Act {
   readonly title: string;
   readonly begins?: string;
   readonly ends?: readonly string[];
+  /** The node that it restarts. The faults that it ends last until that node has started. */
+  readonly starts?: string;
   /** The fault does not begin or end at this moment, so its row does not say how long it lasted. */
   readonly isUntimed?: boolean;
   /** Whether it is a step of a demonstration, where its kind does not tell. */
   readonly isChosen?: boolean;
 }
 
-const fault = (title: string, more: Pick<Act, "begins" | "ends"> = {}): Act => ({
+const fault = (title: string, more: Pick<Act, "begins" | "ends" | "starts"> = {}): Act => ({
   kind: "fault",
   title,
   ...more,
@@ -56,6 +59,10 @@ export function actOf(event: RecordedEvent): Act | null {
 function processAct(event: RecordedEvent, node: string): Act | null {
   const { name, detail } = typed(event);
   const by = fieldOf(event, "expected") === false ? " from outside" : "";
+  const exit = exitOf(event);
+  if (exit !== undefined && exit.status !== "failed") return downAct(node, `${exit.status}${by}`);
+  if (exit !== undefined)
+    return exit.cause === "SIGTERM" ? downAct(node, `crashed on a SIGTERM${by}`) : crashAct(node);
   switch (name) {
     case "kill":
       return downAct(node, "killed");
@@ -64,11 +71,6 @@ function processAct(event: RecordedEvent, node: string): Act | null {
       return { ...downAct(node, "told to stop"), isUntimed: true };
     case "crash":
       return crashAct(node);
-    case "exited":
-      if (detail.signal === "SIGKILL") return downAct(node, `killed${by}`);
-      return detail.code === 0 || detail.signal === "SIGTERM"
-        ? downAct(node, `stopped${by}`)
-        : crashAct(node);
     case "pause":
       return fault(`${node} paused${by}`, { begins: `pause ${node}` });
     case "resume":
@@ -76,6 +78,7 @@ function processAct(event: RecordedEvent, node: string): Act | null {
     case "restart":
       return fault(`${node} restarted${detail.clock === "lose" ? " without its clock" : ""}`, {
         ends: [`down ${node}`],
+        starts: node,
       });
     case "node-added":
       return { kind: "membership", title: `${node} added` };

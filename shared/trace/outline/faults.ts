@@ -3,8 +3,9 @@
  * of a fault reaches to its last moment, so that the views show it in force. That of any other act, and of a fault that
  * still lasts, has the first seconds after it.
  *
- * A row lasts from act to act, such as from the order to stop to the order to restart. It cannot come from the fault
- * intervals, which need an event log: the outline is also made in bounded memory, while a session is recorded.
+ * Acts decide which rows exist. The fault model (./fault-stream.ts) decides how long a fault lasted: a kill outlasts
+ * the restart command, and a partition may end without a heal. The span of a kill still ends at the restart command,
+ * because the node is starting from then on. A fault without an interval lasts from act to act.
  */
 import type { TimeMs } from "../../ids.ts";
 import { duration } from "../../text/time.ts";
@@ -19,10 +20,13 @@ import type { Loads } from "./loads.ts";
 import { reaching, rowOf, type Rows } from "./rows.ts";
 import type { OutlineRow } from "./types.ts";
 import type { Impacts } from "./impacts.ts";
+import { exitOf, isExit, isProcessStart } from "../faults/processes.ts";
+import type { FaultStream } from "./fault-stream.ts";
+import { faultEndOf } from "../faults/bands.ts";
 
 /** The events of one act follow each other within this time. A real lab writes each of them to its disk. */
 const actMs = { simulated: 0, real: 100 };
-/** A fault that was shorter, such as the kill of a restart, does not say how long it lasted. */
+/** A fault that was shorter does not say how long it lasted. */
 const briefMs = 100;
 const aftermathMs = 5_000;
 
@@ -50,28 +54,35 @@ const isTornBy = (disk: RecordedEvent, event: RecordedEvent): boolean =>
 const isOtherChoice = (event: RecordedEvent): boolean =>
   isRequest(event) || isLab(event, "step", "hand-choice", "hand-all", "hand-pass");
 
-const endedAt = (row: OutlineRow, at: TimeMs, isUntimed: boolean): OutlineRow => ({
+const spanUntil = (row: OutlineRow, at: TimeMs): OutlineRow => ({
   ...row,
   subject: { ...row.subject, span: { from: row.at, to: Math.max(row.at, justBefore(at)) } },
-  ...(!isUntimed && at - row.at > briefMs && { outcome: `for ${duration(at - row.at)}` }),
 });
+
+/** The intervals that a row stands for, by the events that began them. */
+interface Followed {
+  readonly events: readonly number[];
+  readonly from: TimeMs;
+  readonly isUntimed: boolean;
+}
 
 export class Faults {
   readonly #rows: Rows;
   readonly #loads: Loads;
   readonly #impacts: Impacts;
+  readonly #stream: FaultStream;
+  /** By row, while its fault is active. */
+  readonly #active: Table<string, Followed>;
   readonly #first: TimeMs;
   readonly #actMs: number;
   readonly #count: Cell<number>;
   readonly #latest: Cell<Listed | null>;
   /** The row of the latest partition. */
   readonly #partition: Cell<string>;
-  /** By row: the names of its faults that still last. */
+  /** By row: the names of its faults that no act has ended yet. */
   readonly #lasting: Table<string, readonly string[]>;
   /** By row: when those faults began. */
   readonly #begun: Table<string, TimeMs>;
-  /** The rows of lasting faults that took effect only after their act. */
-  readonly #untimed: Table<string, true>;
   /** By row: the time up to which its span grows. */
   readonly #growing: Table<string, TimeMs>;
   /** The first nodes of the cluster, until they are added. */
@@ -82,7 +93,15 @@ export class Faults {
   readonly #isScenario: Cell<boolean>;
 
   /** `first` is the session's first event. */
-  constructor(journal: Journal, rows: Rows, loads: Loads, impacts: Impacts, first: RecordedEvent) {
+  constructor(
+    journal: Journal,
+    rows: Rows,
+    loads: Loads,
+    impacts: Impacts,
+    stream: FaultStream,
+    first: RecordedEvent,
+  ) {
+    this.#stream = stream;
     this.#impacts = impacts;
     this.#first = first.at;
     this.#actMs = actMs[fieldOf(first, "simulated") ? "simulated" : "real"];
@@ -93,7 +112,7 @@ export class Faults {
     this.#partition = journal.cell("");
     this.#lasting = journal.table();
     this.#begun = journal.table();
-    this.#untimed = journal.table();
+    this.#active = journal.table();
     this.#growing = journal.table();
     this.#founders = journal.table();
     this.#lives = journal.table();
@@ -119,7 +138,7 @@ export class Faults {
   }
 
   take(event: RecordedEvent): void {
-    if (isLab(event, "exited")) this.#exit.value = event;
+    if (isExit(event)) this.#exit.value = event;
     else if (this.#exit.value !== null && isOtherChoice(event)) this.#exit.value = null;
     if (event.node !== labLane) {
       if (event.name === "stop" && fieldOf(event, "failure") !== undefined)
@@ -136,13 +155,10 @@ export class Faults {
     for (const founder of detailOf(event, "cluster").nodes ?? []) this.#founders.set(founder, true);
     if (isLab(event, "step")) this.#isScenario.value = true;
     if (isLab(event, "node-added") && this.#founders.delete(node)) return;
-    if (isLab(event, "connected", "node-started")) return this.#started(event, node);
-    if (isLab(event, "exited"))
-      this.#end([`disk ${node}`], event.at, (row) => ({
-        ...reaching(row, event.at),
-        outcome: "until the node went down",
-      }));
-    if (isLab(event, "exited", "disconnected") && this.#isForeseen(event, node)) return;
+    if (isLab(event, "connected") || isProcessStart(event)) return this.#started(event, node);
+    if (isExit(event))
+      for (const id of this.#end([`disk ${node}`], event.at)) this.#closeWithNode(id, event.at);
+    if ((isExit(event) || isLab(event, "disconnected")) && this.#isForeseen(event, node)) return;
     if (isLab(event, "heal") && !this.#isHealing(event)) return;
     // Before the first row, nothing has happened at the other speed.
     if (isLab(event, "pace") && this.#rows.isEmpty) return;
@@ -156,6 +172,21 @@ export class Faults {
       this.add(event, isLab(event, "link") && this.#lives.all.size === 0 ? { ...act, isChosen: false } : act);
   }
 
+  /** Closes the rows whose intervals have ended. Call it after each event that changes the model. */
+  followModel(event: RecordedEvent): void {
+    for (const [id, { events }] of this.#active.all) {
+      const intervals = events.flatMap((each) => this.#stream.model.intervalsBegunBy(each));
+      const to = Math.max(...intervals.map((each) => faultEndOf(each) ?? Infinity));
+      if (!Number.isFinite(to)) continue;
+      const { kind } = intervals[0]!;
+      if (kind === "disk" && !isLab(event, "disk")) this.#closeWithNode(id, to);
+      else {
+        if (kind !== "down") this.#endSpan(id, to);
+        this.#close(id, to, kind === "down" && isLab(event, "node-removed"));
+      }
+    }
+  }
+
   pass(now: TimeMs): void {
     for (const [id, until] of this.#growing.all) {
       this.#rows.change(id, (row) => reaching(row, Math.min(now, until)));
@@ -165,19 +196,18 @@ export class Faults {
 
   /** Returns the id of its row. */
   add(event: RecordedEvent, act: Act): string {
-    if (act.ends !== undefined)
-      this.#end(act.ends, event.at, (row) =>
-        endedAt(row, event.at, act.isUntimed === true || this.#untimed.all.has(row.id)),
-      );
+    for (const id of this.#end(act.ends ?? [], event.at)) this.#endedBy(id, event, act);
     const listed = this.#joined(event, act) ?? this.#listed(event, act);
     const { id } = (this.#latest.value = listed);
     if (isLab(listed.events[0]!, "heal")) this.#nameHeal(id);
     if (act.kind === "fault" && (act.begins ?? act.ends) === undefined && listed.events.length === 1) {
-      this.#impacts.begin(id, event, act.title);
-      this.#impacts.end(id, event.at);
+      this.#impacts.begin(id, event, act.title, event.at);
     }
     if (act.begins === undefined) return id;
-    if (act.isUntimed === true) this.#untimed.set(id, true);
+    // A downtime is followed from its restart on: it may begin after its act, or have begun with an earlier one.
+    const isDowntime = this.#stream.model.intervalsBegunBy(event.id)[0]?.kind === "down";
+    const events = isDowntime ? [] : listed.events.map((each) => each.id);
+    this.#active.set(id, { events, from: listed.events[0]!.at, isUntimed: act.isUntimed === true });
     this.#lasting.set(id, [...(this.#lasting.get(id) ?? []), act.begins]);
     this.#begun.set(id, listed.events[0]!.at);
     // Links that are set before any node runs are the network of a scenario.
@@ -203,7 +233,11 @@ export class Faults {
 
   /** A node begins to leave when it is told to stop. One that was killed keeps its place until it is removed. */
   #removed(event: RecordedEvent, act: Act, node: string): void {
-    const order = this.#untimed.all.keys().find((id) => this.#lasting.get(id)?.includes(`down ${node}`));
+    const order = this.#lasting.all
+      .keys()
+      .find(
+        (id) => this.#active.get(id)?.isUntimed === true && this.#lasting.get(id)?.includes(`down ${node}`),
+      );
     const from = this.#begun.get(order) ?? event.at;
     const isPartOfStop = order !== undefined && this.#followsExit(event, node);
     const id = this.#addAfterKill(event, isPartOfStop ? { ...act, isChosen: false } : act, node);
@@ -234,8 +268,8 @@ export class Faults {
 
   /** Whether the end of a process has its row already, or needs none because the lab closes. */
   #isForeseen(event: RecordedEvent, node: string): boolean {
-    const { expected, code } = detailOf(event, "exited");
-    return this.isDown(node) || (expected === true && code !== 1);
+    const exit = exitOf(event);
+    return this.isDown(node) || (exit?.isExpected === true && exit.status !== "failed");
   }
 
   /** Somebody else restarts the nodes of a joined cluster. */
@@ -244,7 +278,7 @@ export class Faults {
     this.#lives.set(node, life);
     if (event.name !== "connected" || before === undefined) return;
     if (life === before) this.add(event, { kind: "note", title: `The lab hears ${node} again` });
-    else this.add(event, { kind: "fault", title: `${node} restarted`, ends: [`down ${node}`] });
+    else this.add(event, { kind: "fault", title: `${node} restarted`, ends: [`down ${node}`], starts: node });
   }
 
   #listed(event: RecordedEvent, { kind, title, isChosen }: Act): Listed {
@@ -287,19 +321,49 @@ export class Faults {
     return { id: latest.id, events, last: event };
   }
 
-  #end(ended: readonly string[], at: TimeMs, close: (row: OutlineRow) => OutlineRow): void {
+  #endedBy(id: string, { at }: RecordedEvent, { starts, isUntimed = false }: Act): void {
+    const active = this.#active.get(id);
+    if (active === undefined) return;
+    this.#endSpan(id, at);
+    const down = starts === undefined ? undefined : this.#stream.model.latestDowntime(starts);
+    if (down === undefined || (down.to ?? Infinity) < active.from) return this.#close(id, at, isUntimed);
+    const from = active.isUntimed ? active.from : Math.max(active.from, down.from);
+    this.#active.set(id, { ...active, from, events: [down.event] });
+  }
+
+  #endSpan(id: string, at: TimeMs): void {
+    this.#growing.delete(id);
+    this.#rows.change(id, (row) => spanUntil(row, at));
+  }
+
+  #closeWithNode(id: string, at: TimeMs): void {
+    if (!this.#active.all.has(id)) return;
+    this.#growing.delete(id);
+    this.#close(id, at, true);
+    this.#rows.change(id, (row) => ({ ...reaching(row, at), outcome: "until the node went down" }));
+  }
+
+  #close(id: string, to: TimeMs, hidesDuration: boolean): void {
+    const { from, isUntimed } = this.#active.delete(id)!;
+    this.#impacts.end(id, { from, to });
+    if (!isUntimed && !hidesDuration && to - from > briefMs)
+      this.#rows.change(id, (row) => ({ ...row, outcome: `for ${duration(to - from)}` }));
+  }
+
+  /** Returns the rows that have no fault left. */
+  #end(ended: readonly string[], at: TimeMs): string[] {
+    const rows: string[] = [];
     for (const [id, names] of this.#lasting.all) {
       const left = names.filter((name) => !ended.includes(name) && !ended.includes(name.split(" ")[0]!));
       if (left.length === names.length) continue;
       if (left.length > 0) this.#lasting.set(id, left);
       else {
         this.#lasting.delete(id);
-        this.#growing.delete(id);
         this.#begun.delete(id);
-        this.#impacts.end(id, at);
-        this.#rows.change(id, close);
-        this.#untimed.delete(id);
+        this.#impacts.endCommanded(id, at);
+        rows.push(id);
       }
     }
+    return rows;
   }
 }

@@ -5,6 +5,7 @@ import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { detailOf, fieldOf } from "../../events/typed.ts";
 import { count, type Journal, type Table } from "./journal.ts";
 import type { HandMode } from "./hand-mode.ts";
+import { isExit } from "../faults/processes.ts";
 
 /** A message that has not arrived after this time counts as lost, unless it waits for a paused node or the hand. */
 const flightMsMax = 6_000;
@@ -49,7 +50,7 @@ export class Flights {
     if (choice === "drop") return this.#endCopy(messageId);
     if (choice === "duplicate") count(this.#duplicates, messageId);
     if (name === "pause" || name === "resume") this.#resumed.set(node, name === "pause" ? Infinity : at);
-    if (name !== "exited" && name !== "wipe") return false;
+    if (!isExit(act) && name !== "wipe") return false;
     this.#resumed.delete(node);
     // By hand, a message may wait for the next life of its receiver.
     if (!this.#hand.isOn) this.#sends.deleteIf(({ peer }) => peer === node);

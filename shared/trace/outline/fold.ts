@@ -1,5 +1,5 @@
 /**
- * The incremental fold behind an outline, in bounded memory.
+ * The incremental fold behind an outline. Its memory grows only with the number of faults.
  *
  * Its watchers need the events in the order of time, but the lanes of real nodes arrive in batches, one after the other.
  * Waiting for the order to be certain would delay each row. So the fold goes ahead, and for a late event it undoes the
@@ -28,6 +28,8 @@ import { HandMode } from "./hand-mode.ts";
 import { HandRows, isOfConsensus } from "./hand-rows.ts";
 import { Facts } from "./facts.ts";
 import { Impacts } from "./impacts.ts";
+import { FaultStream } from "./fault-stream.ts";
+import { changesModel } from "../faults/intervals.ts";
 
 /** At least so many of the newest events can be undone. */
 const undoableMin = 5_000;
@@ -90,14 +92,16 @@ export class OutlineFold {
     const rows = new Rows(journal);
     const hand = new HandMode(journal);
     const loads = new Loads(journal, rows, kind, cluster, hand);
-    const requests = new Requests(journal, rows, loads, kind, hand, this.facts);
-    this.#impacts = new Impacts(journal, rows, this.facts, kind.findsStaleReads === true);
-    const faults = new Faults(journal, rows, loads, this.#impacts, first);
+    const stream = new FaultStream(journal);
+    const requests = new Requests(journal, rows, loads, kind, hand, this.facts, stream);
+    this.#impacts = new Impacts(journal, rows, this.facts, stream, kind.findsStaleReads === true);
+    const faults = new Faults(journal, rows, loads, this.#impacts, stream, first);
     this.#parts = {
       cluster,
       journal,
       hand,
       rows,
+      stream,
       requests,
       faults,
       findings: new Findings(journal, rows, this.facts),
@@ -115,16 +119,20 @@ export class OutlineFold {
     this.#revisions = revisions;
   }
 
-  /** The faults that last, as of the last `read`. */
-  get periods(): Impacts["periods"] {
-    return this.#impacts.periods;
+  get impacts(): Pick<Impacts, "periods" | "commanded" | "unavailableDuring"> {
+    return this.#impacts;
   }
 
   /** Takes each event once, in any order. */
   take(events: readonly RecordedEvent[]): void {
     for (const event of events) {
       // One event of each second tells that time has passed.
-      if (secondOf(event) !== this.#arrivedIn || this.#matters(event) || isOfConsensus(event))
+      if (
+        secondOf(event) !== this.#arrivedIn ||
+        this.#matters(event) ||
+        isOfConsensus(event) ||
+        changesModel(event)
+      )
         this.#waiting.push(event);
       this.#arrivedIn = secondOf(event);
       if (event.at > this.#span.to) this.#span.to = event.at;
@@ -199,7 +207,9 @@ export class OutlineFold {
       this.#second.value = second;
       for (const watcher of this.#watchers) watcher.pass?.(1_000 * second);
     }
+    const isChange = this.#parts.stream.take(event);
     if (this.#matters(event)) for (const watcher of this.#watchers) watcher.take(event);
     else if (isOfConsensus(event)) this.#handRows.take(event);
+    if (isChange) this.#parts.faults.followModel(event);
   }
 }

@@ -9,9 +9,13 @@ import type { Journal, Table } from "./journal.ts";
 import { areSame, type Rows } from "./rows.ts";
 import type { OutlineRow } from "./types.ts";
 import type { TimeSpan } from "../search/subject.ts";
+import type { FaultStream } from "./fault-stream.ts";
 
 /** Beyond this number, the periods of rows that the outline has left out are dropped. */
 const periodsMax = 4_000;
+
+const inOrder = (periods: Table<string, FaultPeriod>): FaultPeriod[] =>
+  [...periods.all.values()].sort((a, b) => a.from - b.from || (a.title < b.title ? -1 : 1));
 
 export class Impacts {
   readonly #rows: Rows;
@@ -19,6 +23,8 @@ export class Impacts {
   readonly #findsStaleReads: boolean;
   /** By the id of the row. */
   readonly #periods: Table<string, FaultPeriod>;
+  readonly #commanded: Table<string, FaultPeriod>;
+  readonly #stream: FaultStream;
   /** By node: when the lab last lost its connection. */
   readonly #unheardSince: Table<string, TimeMs>;
   readonly #gaps: Table<number, TimeSpan>;
@@ -26,7 +32,9 @@ export class Impacts {
   #phases = new Map<FaultPeriod, Phases>();
   readonly #made = new WeakMap<OutlineRow, { from: readonly unknown[]; row: OutlineRow }>();
 
-  constructor(journal: Journal, rows: Rows, facts: Facts, findsStaleReads: boolean) {
+  constructor(journal: Journal, rows: Rows, facts: Facts, stream: FaultStream, findsStaleReads: boolean) {
+    this.#stream = stream;
+    this.#commanded = journal.table();
     this.#findsStaleReads = findsStaleReads;
     this.#rows = rows;
     this.#facts = facts;
@@ -40,12 +48,14 @@ export class Impacts {
       });
   }
 
-  begin(id: string, act: RecordedEvent, title: string): void {
+  begin(id: string, act: RecordedEvent, title: string, to: TimeMs = Infinity): void {
     const node = fieldOf(act, "node");
     const sides = detailOf(act, "partition").groups ?? (node === undefined ? [] : [[node]]);
-    if (this.#periods.all.size >= periodsMax)
-      this.#periods.deleteIf(({ to }, each) => to < Infinity && !this.#rows.has(each));
-    this.#periods.set(id, { title, sides, from: act.at, to: Infinity });
+    for (const periods of [this.#periods, this.#commanded]) {
+      if (periods.all.size >= periodsMax)
+        periods.deleteIf((period, each) => period.to < Infinity && !this.#rows.has(each));
+      periods.set(id, { title, sides, from: act.at, to });
+    }
   }
 
   noteGap(act: RecordedEvent): void {
@@ -62,21 +72,33 @@ export class Impacts {
       .sort((a, b) => a.from - b.from || (a.row < b.row ? -1 : 1));
   }
 
-  end(id: string, to: TimeMs): void {
+  end(id: string, span: TimeSpan): void {
     const period = this.#periods.get(id);
-    if (period !== undefined) this.#periods.set(id, { ...period, to });
+    if (period !== undefined) this.#periods.set(id, { ...period, ...span });
   }
 
-  /** Those that lasted, in the order of their beginning, as of the last `addTo`. */
+  endCommanded(id: string, to: TimeMs): void {
+    const period = this.#commanded.get(id);
+    if (period !== undefined) this.#commanded.set(id, { ...period, to });
+  }
+
+  /** Those that lasted, in the order of their beginning. */
   get periods(): readonly FaultPeriod[] {
-    return this.#phased.filter(({ from, to }) => from < to);
+    return inOrder(this.#periods).filter(({ from, to }) => from < to);
+  }
+
+  /** The same from command to command, which is what `faults` means in the JSON of an experiment. */
+  get commanded(): readonly FaultPeriod[] {
+    return inOrder(this.#commanded).filter(({ from, to }) => from < to);
+  }
+
+  unavailableDuring(span: TimeSpan): string[] {
+    return this.#stream.model.lifetimes.unavailableDuring(span);
   }
 
   /** A row stays the same object while its figures do not change. */
   addTo(rows: readonly OutlineRow[]): OutlineRow[] {
-    const periods = [...this.#periods.all.values()].sort(
-      (a, b) => a.from - b.from || (a.title < b.title ? -1 : 1),
-    );
+    const periods = inOrder(this.#periods);
     if (!areSame(periods, this.#phased)) {
       this.#phased = periods;
       this.#phases = new Map(periods.map((period) => [period, this.#phasesOf(period)]));
@@ -103,7 +125,11 @@ export class Impacts {
     const hasGap = this.#gaps.all
       .values()
       .some((gap) => phases.before.from < gap.to && gap.from < (phases.after?.to ?? Infinity));
-    const [from, known] = [[before, during, after, hasGap], this.#made.get(row)];
+    const unavailable = this.unavailableDuring({
+      from: period.from,
+      to: isBrief ? phases.after!.to : period.to,
+    });
+    const [from, known] = [[before, during, after, hasGap, unavailable.join()], this.#made.get(row)];
     if (known !== undefined && areSame(known.from, from)) return known.row;
     const endedAt = after && period.to;
     const span = { from: phases.before.from, to: phases.after?.to ?? null };
@@ -115,6 +141,7 @@ export class Impacts {
         after,
         endedAt,
         span,
+        unavailable,
         sides: period.sides,
         alongside: phases.alongside,
         ...(isBrief && { isBrief }),

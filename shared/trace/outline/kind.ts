@@ -8,6 +8,7 @@ import type { Requests } from "./requests.ts";
 import type { Rows } from "./rows.ts";
 import type { RequestReader } from "./types.ts";
 import type { HandMode } from "./hand-mode.ts";
+import type { FaultStream } from "./fault-stream.ts";
 
 export interface Parts {
   /** The lab's first event. An import has none. */
@@ -17,6 +18,7 @@ export interface Parts {
   readonly rows: Rows;
   readonly requests: Requests;
   readonly faults: Faults;
+  readonly stream: FaultStream;
   readonly findings: Findings;
 }
 

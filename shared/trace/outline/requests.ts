@@ -27,6 +27,8 @@ import { isFurtherClient } from "../clients/names.ts";
 import { type Facts, staleId } from "./facts.ts";
 import type { ClientOutcome, Witness } from "../impact/figures.ts";
 import type { TimeSpan } from "../search/subject.ts";
+import { isExit, isProcessStart } from "../faults/processes.ts";
+import type { FaultStream } from "./fault-stream.ts";
 
 /** After this time a request counts as unanswered, until an answer comes. */
 const patienceMs = 20_000;
@@ -42,6 +44,8 @@ const clientWaitMs = 10_000;
 const skewMs = 100;
 /** The lab records a failure up to so long after it. */
 const lagMs = 20;
+/** Recorded times and durations are rounded to microseconds. */
+const roundingMs = 0.002;
 
 export interface Request {
   readonly id: string;
@@ -150,6 +154,7 @@ export class Requests {
   readonly #loads: Loads;
   readonly #hand: HandMode;
   readonly #facts: Facts;
+  readonly #stream: FaultStream;
   /** Whose outcomes the session records. */
   readonly #outcomes: Cell<"all" | "own" | "part" | undefined>;
   readonly #isJoined: Cell<boolean>;
@@ -162,7 +167,16 @@ export class Requests {
   /** Until then: the first client's requests, by the id of the row. */
   readonly #ofFirstClient: Table<string, Request>;
 
-  constructor(journal: Journal, rows: Rows, loads: Loads, kind: RequestReader, hand: HandMode, facts: Facts) {
+  constructor(
+    journal: Journal,
+    rows: Rows,
+    loads: Loads,
+    kind: RequestReader,
+    hand: HandMode,
+    facts: Facts,
+    stream: FaultStream,
+  ) {
+    this.#stream = stream;
     this.#facts = facts;
     this.#outcomes = journal.cell<"all" | "own" | "part" | undefined>(undefined);
     this.#isJoined = journal.cell(false);
@@ -233,10 +247,10 @@ export class Requests {
     else if (isLab(act, "node-added")) this.#outcomes.value ??= fieldOf(act, "outcomes");
     else if (isLab(act, "hand-mode"))
       for (const each of this.#select(({ status }) => status === "pending")) this.#put(each, each);
-    else if (isLab(act, "exited", "node-started")) {
+    else if (isExit(act) || isProcessStart(act)) {
       const isAsked = ({ asked }: Request) => nodeAsked(asked) === nodeAsked(act);
       // The host of a named client records its outcome, and another node may serve it.
-      if (act.name === "exited")
+      if (isExit(act))
         this.#fail(
           (each) => isAsked(each) && (this.#kind.hasOutsideClients ?? !clientAsking(each.asked)),
           act.at,
@@ -389,9 +403,13 @@ export class Requests {
     const note = request.givenUp ?? request.ended;
     const { from: at, to: endedAt } = timesOf(request);
     const isRead = opAsked(note ?? asked) === "get";
+    // A kill fails a request at the very moment at which the node goes down.
+    const span = { from: at + roundingMs, to: status === "ok" ? endedAt : endedAt + roundingMs };
+    const state = this.#stream.model.lifetimes.stateDuring(nodeAsked(asked), span);
     const outcome: ClientOutcome = {
       kind: isRead ? "read" : "write",
       node: nodeAsked(asked),
+      ...(state !== "running" && { state }),
       at,
       endedAt,
       isOk: status === "ok",

@@ -8,11 +8,20 @@ interface FaultFigures extends Pick<FaultPeriod, "title" | "sides">, Pick<Phases
   readonly during: Figures;
 }
 
+interface IntervalFigures extends FaultFigures {
+  /** Null if it lasted to the end of the run. */
+  readonly durationMs: number | null;
+  /** The nodes that did not run throughout it. */
+  readonly unavailable: readonly string[];
+}
+
 /** It is plain JSON. */
 export interface RunFigures {
   readonly whole: Figures;
-  /** The faults that lasted, in the order of their beginning. */
+  /** The faults that lasted, in the order of their beginning. Each ends at the command that ends it. */
   readonly faults: readonly FaultFigures[];
+  /** The faults for as long as they were active, as tables show them. A kill lasts until the node has started. */
+  readonly intervals: readonly IntervalFigures[];
 }
 
 /** `events` are those of a whole session, and at least one. The figures are those of its outline. */
@@ -25,14 +34,21 @@ export function runFigures(events: readonly RecordedEvent[]): RunFigures {
 /** For a fold that has taken the events in batches. */
 export function figuresOfFold(fold: OutlineFold): RunFigures {
   fold.read();
-  const [facts, { periods }] = [fold.facts.all, fold];
+  const facts = fold.facts.all;
+  const { commanded, periods } = fold.impacts;
+  const ofFault = (period: FaultPeriod, all: readonly FaultPeriod[]): FaultFigures => ({
+    title: period.title,
+    sides: period.sides,
+    alongside: phasesOf(period, all).alongside,
+    during: figuresOf(facts, period),
+  });
   return {
     whole: figuresOf(facts, { from: -Infinity, to: Infinity }),
-    faults: periods.map((period) => ({
-      title: period.title,
-      sides: period.sides,
-      alongside: phasesOf(period, periods).alongside,
-      during: figuresOf(facts, period),
+    faults: commanded.map((period) => ofFault(period, commanded)),
+    intervals: periods.map((period) => ({
+      ...ofFault(period, periods),
+      durationMs: period.to === Infinity ? null : period.to - period.from,
+      unavailable: fold.impacts.unavailableDuring(period),
     })),
   };
 }

@@ -12,7 +12,7 @@ import { reportedGroups } from "../keys/holdings.ts";
 import type { MemberStatus } from "../../events/names.ts";
 import { foldNetwork, type ModelPartition, type NetworkState } from "../faults/network.ts";
 import { isPresent } from "./present.ts";
-import { isDown, type ModelNodeStatus, turnOf } from "../faults/processes.ts";
+import { isDown, type ModelNodeStatus, turnOf, isProcessStart, processStartOf } from "../faults/processes.ts";
 import { detailOf, typed } from "../../events/typed.ts";
 
 /** The period over which "per second" is computed. */
@@ -69,13 +69,10 @@ function factsOf(event: RecordedEvent): Partial<ModelNode> {
   const { name, detail } = typed(event);
   if (name === "node-added") return { address: detail.address ?? "" };
   if (name === "connected") return { address: detail.address ?? "", life: detail.life ?? null };
-  if (name === "node-started")
-    return {
-      pid: detail.pid ?? null,
-      life: detail.life ?? null,
-      clockStore: detail.clockStore ?? null,
-      disk: null,
-    };
+  if (isProcessStart(event)) {
+    const { pid = null, life = null, clockStore = null } = processStartOf(event);
+    return { pid, life, clockStore, disk: null };
+  }
   if (event.node === labLane) return {};
   if (name === "stop") return { failure: detail.failure ?? null };
   const { address = "", clockStore = null, clock } = detailOf(event, "start");

@@ -22,10 +22,13 @@ function figures(failed: number, ms = 10): Figures {
 
 const run = (...faults: (readonly [title: string, failed: number, ms?: number])[]): RunFigures => ({
   whole: figures(faults[0]?.[1] ?? 0),
-  faults: faults.map(([title, failed, ms]) => ({
+  faults: [],
+  intervals: faults.map(([title, failed, ms]) => ({
     title,
     sides: [["B"]],
     alongside: [],
+    durationMs: null,
+    unavailable: [],
     during: figures(failed, ms),
   })),
 });

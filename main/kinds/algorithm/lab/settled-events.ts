@@ -5,7 +5,7 @@
 import type { TimeMs } from "../../../../shared/ids.ts";
 import { labLane, type RecordedEvent } from "../../../../shared/events/event.ts";
 import { timeOrder } from "../../../../shared/trace/event-log.ts";
-import { detailOf } from "../../../../shared/events/typed.ts";
+import { exitOf, isExit } from "../../../../shared/trace/faults/processes.ts";
 
 export class SettledEvents {
   readonly #waiting: RecordedEvent[] = [];
@@ -21,9 +21,9 @@ export class SettledEvents {
   /** Of the lab's own events, it keeps only the ends of processes. */
   add(events: readonly RecordedEvent[]): void {
     for (const event of events) {
-      const { node, type, name, at, message } = event;
-      if (node === labLane && name !== "exited") continue;
-      if (node === labLane) this.#endedAt.set(detailOf(event, "exited").node, at);
+      const { node, type, at, message } = event;
+      if (node === labLane && !isExit(event)) continue;
+      if (node === labLane) this.#endedAt.set(exitOf(event)!.node, at);
       if (type === "send") this.#sent.set(...partsOf(message!));
       else this.#waiting.push(event);
     }

@@ -11,6 +11,7 @@ import { handlerOf } from "../trace/sentences.ts";
 import { diskAtStart, fieldsBetween, snapshotAfter, snapshotBefore } from "../trace/states.ts";
 import { localText } from "../trace/words.ts";
 import { changesNode, isFirstStart, nodeOf, type RunStep } from "./steps.ts";
+import { isExit } from "../../../trace/faults/processes.ts";
 
 type Row = Omit<Step, "at">;
 type Opening = Pick<Step, "kind" | "text" | "fields" | "notes" | "arrow">;
@@ -18,7 +19,7 @@ type Opening = Pick<Step, "kind" | "text" | "fields" | "notes" | "arrow">;
 /** `proof` has the ids of the events that the property needs. */
 export function describeStep(eventLog: EventLog, step: RunStep, proof: readonly number[]): Row {
   const [cause] = step;
-  const isDown = step.some((event) => isLab(event, "exited"));
+  const isDown = step.some(isExit);
   const label = step.find((event) => isLocal(event, "label"));
   const state = isDown ? "down" : label ? detailOf(label, "label").text || "no label" : undefined;
   const common = {
@@ -62,7 +63,7 @@ function bodyOf(message: RecordedEvent | undefined): Pick<Step, "fields"> {
 }
 
 function describeFault([act, ...more]: RunStep): string {
-  if (isLab(act, "kill", "exited")) return "crashes";
+  if (isLab(act, "kill") || isExit(act)) return "crashes";
   if (!isLab(act, "link") || more.length === 0) return labSentence(act, true);
   const { settings = {} } = detailOf(act, "link");
   return `The lab changed ${more.length + 1} links: ${describeLink(settings) || "no faults"}.`;

@@ -4,8 +4,9 @@ import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, fieldOf, isLab, isLocal } from "../../../events/typed.ts";
 import { isEffect } from "../trace/session.ts";
+import { isExit } from "../../../trace/faults/processes.ts";
 
-/** A handler's cause and its effects, a fault, or a loss. The lab's "exited" belongs to the step that ended the node. */
+/** A handler's cause and its effects, a fault, or a loss. An exit belongs to the step that ended the node. */
 export type RunStep = readonly [cause: RecordedEvent, ...effects: RecordedEvent[]];
 
 const faults = new Set("pause resume wipe partition heal link clock rule end-rule".split(" "));
@@ -18,7 +19,7 @@ export const nodeOf = ([cause]: RunStep): string | null =>
 
 /** Whether the step has changed a state, given an output, or ended its node. */
 export const changesNode = (step: RunStep): boolean =>
-  step.some((event) => isLocal(event, "state", "crash", "error") || isLab(event, "exited"));
+  step.some((event) => isLocal(event, "state", "crash", "error") || isExit(event));
 
 export const isFirstStart = (eventLog: EventLog, [cause]: RunStep): boolean =>
   isLocal(cause, "start") && eventLog.wholeFrom === null && eventLog.lane(cause.node)[0]!.life === cause.life;
@@ -34,7 +35,7 @@ export function groupSteps(eventLog: EventLog): RunStep[] {
   const begin = (event: RecordedEvent) => steps[steps.push([event]) - 1]!;
   for (const event of eventLog.all.toSorted(timeOrder)) {
     const { node, type, name } = event;
-    if (isLab(event, "exited")) {
+    if (isExit(event)) {
       const step = latest.get(fieldOf(event, "node"));
       if (step?.some(endsNode) === true) step.push(event);
       else begin(event);

@@ -1,9 +1,10 @@
 /** Reads the steps of a recorded run, so that the model can follow a storm and shorten it (./follow.ts). */
-import { labLane, type RecordedEvent } from "../../../events/event.ts";
-import { detailOf, isLab, isLocal } from "../../../events/typed.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
+import { detailOf, isLocal } from "../../../events/typed.ts";
 import { leastUs } from "./clock.ts";
 import { inputOf, type Model, type Step } from "./model.ts";
 import type { Input } from "./reactions.ts";
+import { exitOf, isExit } from "../../../trace/faults/processes.ts";
 
 /** `events` are those of a simulation, with the messages. */
 export function stepsIn({ reactions, rules, detail }: Model, events: readonly RecordedEvent[]): Step[] {
@@ -28,7 +29,7 @@ export function stepsIn({ reactions, rules, detail }: Model, events: readonly Re
   };
   for (const event of events) {
     const { type, name, message, at } = event;
-    const node = nodes.indexOf(event.node === labLane ? (detailOf(event, "exited").node ?? "") : event.node);
+    const node = nodes.indexOf(exitOf(event)?.node ?? event.node);
     const input = (kind: Input["kind"], named?: string, value?: Input["value"]) =>
       add(reactions.input(kind, node, named, -1, value), at);
     if (type === "receive" || isLocal(event, "start", "timer", "action")) sends.set(node, 0);
@@ -49,7 +50,7 @@ export function stepsIn({ reactions, rules, detail }: Model, events: readonly Re
       input("action", detailOf(event, "action").action, detailOf(event, "action").value);
     else if (isLocal(event, "traitor")) betrayals.push(reactions.input("betray", node));
     else if (isLocal(event, "crash")) cutLast(node);
-    else if (isLab(event, "exited")) input("kill");
+    else if (isExit(event)) input("kill");
   }
   return [...betrayals, ...steps];
 }

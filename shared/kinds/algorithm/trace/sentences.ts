@@ -1,13 +1,14 @@
 /** Describes each event of an algorithm in a sentence, and a whole step in a few. */
-import { asNodeId } from "../../../ids.ts";
 import { listed } from "../../../text/listed.ts";
 import type { Detail, RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { detailOf, type EventName, fieldOf, isLocal, typed } from "../../../events/typed.ts";
+import { detailOf, type EventName, isLocal, typed } from "../../../events/typed.ts";
 import { valueText } from "../../../trace/words/words.ts";
 import { fieldsBetween, snapshotAfter, snapshotBefore } from "./states.ts";
 import { localText } from "./words.ts";
 import { truncated } from "../../../text/phrases.ts";
+import { exitOf } from "../../../trace/faults/processes.ts";
+import { lifetimesOf } from "../../../trace/faults/intervals.ts";
 
 const lettersMax = 200;
 const changesMax = 4;
@@ -47,11 +48,11 @@ export function algorithmSentence(event: RecordedEvent, eventLog: EventLog): str
 
 /** The end of a node, by its cause. The code with which its process ends says nothing to the reader. */
 export function exitSentence(event: RecordedEvent, eventLog: EventLog): string | null {
-  const { node } = detailOf(event, "exited");
+  const node = exitOf(event)?.node;
   if (node === undefined) return null;
-  const act = eventLog.lab.findLast((each) => each.id < event.id && fieldOf(each, "node") === node);
-  if (act?.name === "kill") return `${node} crashed, because the lab killed it.`;
-  const last = eventLog.lane(asNodeId(node)).findLast(({ at, type }) => at <= event.at && type !== "lost");
+  const { order } = lifetimesOf(eventLog).at(node, event);
+  if (order?.name === "kill") return `${node} crashed, because the lab killed it.`;
+  const last = eventLog.lane(node).findLast(({ at, type }) => at <= event.at && type !== "lost");
   if (last === undefined || !isLocal(last, "crash", "error")) return null;
   return `${node} ${last.name === "crash" ? "" : "crashed because of a "}${localText(last)}.`;
 }

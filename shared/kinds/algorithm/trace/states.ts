@@ -7,6 +7,7 @@ import { isRecord } from "../../../events/detail.ts";
 import type { Detail, Json, RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound, programOrder, timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, type EventName, isLocal } from "../../../events/typed.ts";
+import { exitOf } from "../../../trace/faults/processes.ts";
 
 export interface Snapshot {
   readonly state: Detail;
@@ -82,7 +83,9 @@ export function nodeAt(eventLog: EventLog, node: NodeId, moment: RecordedEvent |
 /** What became of the disk of the node that restarted at this time. Null when the algorithm has no disk. */
 export function diskAtStart(eventLog: EventLog, node: NodeId, at: TimeMs): "kept" | "lost" | null {
   if (Object.keys(nodeAt(eventLog, node, at).snapshot?.disk ?? {}).length === 0) return null;
-  const last = eventLog.lab.findLast((act) => act.at <= at && detailOf(act, "wipe", "exited").node === node);
+  const last = eventLog.lab.findLast(
+    (act) => act.at <= at && (exitOf(act) ?? detailOf(act, "wipe")).node === node,
+  );
   return last?.name === "wipe" || clusterIn(eventLog).settings["disk"] === false ? "lost" : "kept";
 }
 

@@ -4,6 +4,7 @@ import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound, programOrder, timeOrder } from "../../../trace/event-log.ts";
 import { Carriers, elementOf } from "./carriers.ts";
 import { fieldOf } from "../../../events/typed.ts";
+import { isExit } from "../../../trace/faults/processes.ts";
 
 /** Only so many events are read, so that a click is answered at once in a session of any length. */
 const eventsMax = 100_000;
@@ -38,7 +39,7 @@ function wayOfElement(eventLog: EventLog, request: RecordedEvent, element: strin
   for (const event of events) {
     const { type, node, peer, message, name } = event;
     // A program starts again without memory.
-    if (event.op === "lab" && (name === "kill" || name === "exited")) holders.delete(fieldOf(event, "node"));
+    if (event.op === "lab" && (name === "kill" || isExit(event))) holders.delete(fieldOf(event, "node"));
     if (type === "receive" && underWay.has(message) && !holders.has(node)) {
       holders.add(node);
       sends.push(underWay.get(message)!);

@@ -4,10 +4,10 @@
  */
 import type { NodeId } from "../../../ids.ts";
 import { asksForRaft, strongSettingsOf } from "../replication/strong-settings.ts";
-import { labLane, type RecordedEvent, type TraceEvent } from "../../../events/event.ts";
+import type { RecordedEvent, TraceEvent } from "../../../events/event.ts";
 import type { RaftEventDetails } from "../trace/raft-names.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
-import { detailOf } from "../../../events/typed.ts";
+import { exitOf } from "../../../trace/faults/processes.ts";
 
 export type RaftEvent = {
   [Name in keyof RaftEventDetails]: { readonly name: Name; readonly detail: RaftEventDetails[Name] };
@@ -103,8 +103,8 @@ export class RaftGroups {
 
   see(recorded: RecordedEvent): void {
     const { node } = recorded;
-    if (node === labLane && recorded.name === "exited")
-      this.forget(detailOf(recorded, "exited").node as NodeId);
+    const exit = exitOf(recorded);
+    if (exit !== undefined) this.forget(exit.node);
     const event = raftEventOf(recorded);
     // A recovery may keep groups. Each of the others begins with its log.
     if (event?.name === "raft-charter")

@@ -13,6 +13,7 @@ import { shortened, valueLabel } from "../../../pictures/story/labels.ts";
 import type { ValueTone } from "../../../pictures/story/tones.ts";
 import type { Value } from "../../../pictures/story/types.ts";
 import type { Change, Values } from "../../../pictures/story/values.ts";
+import { exitOf, isExit } from "../../../trace/faults/processes.ts";
 
 /** Blue is a leader, and red one that still leads after another has begun to. */
 const tones = ["value-2", "value-1", "value-4", "value-5"] as const;
@@ -40,9 +41,7 @@ function roleChanges(
   );
   const ends = [
     ...samplesIn(eventLog).filter((sample) => roleOf(sample) === null),
-    ...eventLog.lab.flatMap((act) =>
-      act.name === "exited" ? { ...act, node: detailOf(act, "exited").node as NodeId } : [],
-    ),
+    ...eventLog.lab.filter(isExit).map((act) => ({ ...act, node: exitOf(act)!.node })),
   ];
   const all = [...changes, ...ends.map((event) => ({ event, values: [] }))]
     .filter(({ event }) => event.at <= (until ?? Infinity))

@@ -9,6 +9,7 @@ import type { EventLog } from "../../../trace/event-log.ts";
 import { fieldOf, isLocal } from "../../../events/typed.ts";
 import { messageName } from "../diagram/words.ts";
 import { Run } from "../shot.ts";
+import { lifetimesOf } from "../../../trace/faults/intervals.ts";
 
 /** Longer than a round trip, than most timeouts of algorithms, and than that of a request. */
 export const delaysMs = [100, 1_500, 6_000];
@@ -34,10 +35,7 @@ export const canHit = (eventLog: EventLog, send: RecordedEvent): boolean =>
   send.peer !== undefined && send.peer !== send.node && eventLog.receives(send.message!).length > 0;
 
 export const isUpAt = (eventLog: EventLog, node: NodeId, moment: TimeMs): boolean =>
-  eventLog.lab.findLast(
-    (act) =>
-      act.at <= moment && ["node-started", "exited"].includes(act.name) && fieldOf(act, "node") === node,
-  )?.name === "node-started";
+  (lifetimesOf(eventLog).at(node, { at: moment, id: Infinity }).start?.at ?? Infinity) <= moment;
 
 /** The crash of a node right behind everything that happens at this moment. Null when it is down then. */
 export function crashAfter(eventLog: EventLog, node: NodeId, moment: TimeMs): WhatIf | null {
@@ -85,9 +83,8 @@ export const describeSend = (scenario: Scenario, eventLog: EventLog, send: Recor
 /** "A crashes", with "again" if the class has seen it go down before this moment. */
 function describeCrash(scenario: Scenario, eventLog: EventLog, node: NodeId, moment: TimeMs): string {
   const { start } = new Run(scenario, eventLog);
-  const wasDown = eventLog.lab.some(
-    (act) => act.name === "exited" && fieldOf(act, "node") === node && act.id > start.id && act.at < moment,
-  );
+  const exits = lifetimesOf(eventLog).exitsOf(node);
+  const wasDown = exits.some(({ id, at }) => id > start.id && at < moment);
   return `${node} crashes${wasDown ? " again" : ""}`;
 }
 

@@ -18,6 +18,7 @@ import type { Script } from "../diagram/script.ts";
 import { chosenBy, tell } from "../diagram/story.ts";
 import { Moments } from "../shot.ts";
 import type { SettledRun } from "./topic.ts";
+import { isExit } from "../../../trace/faults/processes.ts";
 
 /** More marks and lanes than these cannot be told apart on a slide. */
 export const marksMax = 21;
@@ -101,7 +102,7 @@ export class Steps {
     const ends = eventLog.all.filter(
       (event) =>
         next !== undefined &&
-        (event.type === "lost" || event.name === "exited") &&
+        (event.type === "lost" || isExit(event)) &&
         timeOrder(this.#endOf(event), next) < 0,
     );
     const part =

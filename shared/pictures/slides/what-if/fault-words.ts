@@ -1,8 +1,8 @@
 /** The words for a lesson's own faults in a what-if, where no caption explains them. */
 import type { EventLog } from "../../../trace/event-log.ts";
-import { detailOf, fieldOf } from "../../../events/typed.ts";
 import type { DrawnFault } from "../../story/types.ts";
 import { endsOf } from "../../../trace/faults/labels.ts";
+import { lifetimesOf } from "../../../trace/faults/intervals.ts";
 
 interface Link {
   readonly from: string;
@@ -44,15 +44,12 @@ const isBridged = (cut: readonly string[], nodes: readonly string[]): boolean =>
 
 /** Null where the usual words say enough. */
 export function faultWords(fault: DrawnFault, all: readonly DrawnFault[], eventLog: EventLog): string | null {
-  const { lab, lanes } = eventLog;
+  const { lanes } = eventLog;
   if (fault.kind === "partition")
     return isBridged(fault.cut, lanes) ? `cut: ${cutLinksLabel(fault.cut, lanes)}` : null;
   if (fault.kind !== "down") return null;
-  const acts = lab.filter((act) => act.id < fault.event && fieldOf(act, "node") === fault.node);
-  const setting = acts.findLast(
-    (act) => detailOf(act, "disk").tear !== undefined || act.name === "node-started",
-  );
-  const text = detailOf(setting, "disk").tear === true ? "power cut" : null;
+  const end = eventLog.event(fault.event);
+  const text = end && lifetimesOf(eventLog).at(fault.node, end).tear ? "power cut" : null;
   // Each has a column of its own, as if the nodes failed in turn.
   const timeOf = ({ event }: DrawnFault) => eventLog.event(event)?.at;
   const isRepeat = all.some(

@@ -5,7 +5,10 @@ import { keyPast } from "../../trace/replicas/key-history.ts";
 import { labLane, type RecordedEvent } from "../../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/keys/holdings.ts";
-import { detailOf, type DetailOf } from "../../../../events/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
+import { isExit, isUnexpectedExit } from "../../../../trace/faults/processes.ts";
+import { lifetimesOf } from "../../../../trace/faults/intervals.ts";
+import { diskFaultAt } from "../../../../explain/causes/acts.ts";
 
 /** The ways in which a process ends. After "failed flush", it has ended itself. */
 const endings = ["power cut", "failed flush", "killed", "stopped"] as const;
@@ -78,7 +81,7 @@ function otherMoment(eventLog: EventLog, key: Key, event: RecordedEvent): Unplac
   if (name === "reply" && event.key === key) return { kind: "reply", event, node };
   if (event.node !== labLane) return name === "start" ? { kind: "start", event, node } : null;
   if (detailOf(event, "disk").rot !== undefined) return { kind: "rot", event, node };
-  const kind = name === "exited" ? endingOf(eventLog, event) : null;
+  const kind = isExit(event) ? endingOf(eventLog, event) : null;
   if (kind !== "failed flush") return kind === null ? null : { kind, event, node };
   const isUnanswered = (send: RecordedEvent) =>
     !eventLog.all.some(
@@ -97,13 +100,10 @@ function otherMoment(eventLog: EventLog, key: Key, event: RecordedEvent): Unplac
 }
 
 /** Null for the end of a process when the run is over. */
-function endingOf({ lab }: EventLog, exited: RecordedEvent): Ending | null {
-  const own = lab.filter((event) => holderOf(event) === holderOf(exited) && timeOrder(event, exited) < 0);
-  const life = own.slice(own.findLastIndex(({ name }) => name === "node-started") + 1);
-  const had = (fault: keyof DetailOf<"disk">) =>
-    life.some((event) => Boolean(detailOf(event, "disk")[fault]));
-  const was = (act: string) => life.some(({ name }) => name === act);
-  if (detailOf(exited, "exited").expected === false) return had("fail") ? "failed flush" : "stopped";
-  if (had("power-cut") || (was("kill") && had("tear"))) return "power cut";
-  return was("kill") ? "killed" : was("stop") ? "stopped" : null;
+function endingOf(eventLog: EventLog, exit: RecordedEvent): Ending | null {
+  const node = holderOf(exit);
+  if (isUnexpectedExit(exit)) return diskFaultAt(eventLog, node, exit, ["fail"]) ? "failed flush" : "stopped";
+  const { order, powerCut, tear } = lifetimesOf(eventLog).at(node, exit);
+  if (powerCut !== undefined || (order?.name === "kill" && tear !== undefined)) return "power cut";
+  return order === undefined ? null : order.name === "kill" ? "killed" : "stopped";
 }

@@ -24,6 +24,7 @@ import { isStrong } from "../../scenario/strong.ts";
 import { countedAnswers } from "../../story/counted-answers.ts";
 import { strongValues } from "../../story/raft.ts";
 import { knownStrongVersions } from "../../trace/raft/versions.ts";
+import { exitOf } from "../../../../trace/faults/processes.ts";
 
 /** Longer than two heartbeats, which would carry any news. */
 const quietMs = 700;
@@ -33,7 +34,7 @@ const roleIn = (event: RecordedEvent) => detailOf(event, "raft-role");
 /** Keeps the term of each node that leads. True when the event changes who does. */
 function follow(leaders: Map<string, number>, event: RecordedEvent, followed = 0): boolean {
   const { role, term, group } = roleIn(event);
-  if (group !== followed) return leaders.delete(detailOf(event, "exited").node ?? "");
+  if (group !== followed) return leaders.delete(exitOf(event)?.node ?? "");
   if (role !== "leader") return leaders.delete(event.node);
   const isNew = leaders.get(event.node) !== term;
   leaders.set(event.node, term!);

@@ -15,6 +15,7 @@ import { timeOrder } from "../../../../trace/event-log.ts";
 import { detailOf, isLab, isLocal } from "../../../../events/typed.ts";
 import { actsSinceEarlierLife } from "./lost-copy.ts";
 import { explainSuspicion } from "./suspicion.ts";
+import { isProcessStart } from "../../../../trace/faults/processes.ts";
 
 /** Why a node did not count on another one between two of its events of a request, as far as its beliefs tell. */
 export function avoidanceOf(
@@ -77,7 +78,9 @@ function originOf(
   if (obstacle !== undefined) return [...obstacleSentences(inquiry, obstacle), believed];
   if (status === "left") return [...departureOf(inquiry, avoided, belief, moment), believed];
   const { sentences } = explainSuspicion(inquiry, belief);
-  const hasStarted = actsOn(eventLog, avoided, moment).some((act) => isLab(act, "node-started", "connected"));
+  const hasStarted = actsOn(eventLog, avoided, moment).some(
+    (act) => isProcessStart(act) || isLab(act, "connected"),
+  );
   if (!hasStarted || blindSpot(eventLog, avoided, moment.at, moment.at) !== null)
     return [...sentences, believed];
   const claims: Claim[] = [...believed.claims, { kind: "running", node: avoided, at: moment.id }];

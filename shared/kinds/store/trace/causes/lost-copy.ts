@@ -1,12 +1,13 @@
 /** Finds out how a node lost its copy of a version: the report in which it is gone, and the fault behind that. */
 import { actsOn } from "../../../../explain/causes/acts.ts";
 import { labLane, type RecordedEvent } from "../../../../events/event.ts";
-import { detailOf, isLab, isLocal } from "../../../../events/typed.ts";
+import { isLab, isLocal } from "../../../../events/typed.ts";
 import type { Key, NodeId } from "../../../../ids.ts";
 import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
 import { endsProcess, harmsDisk, listingOf } from "../../../../trace/keys/holdings.ts";
 import { eventsOfKey, holdingsOf, inTime } from "../../../../trace/search/subjects.ts";
 import { copiesIn, reportOf } from "../replicas/reports.ts";
+import { lifetimesOf } from "../../../../trace/faults/intervals.ts";
 
 /** The time in which a node had a version, as its own copy or as a hint. */
 export interface Tenure {
@@ -61,11 +62,8 @@ export function harmsBehind(eventLog: EventLog, { node, lost }: Tenure): Recorde
   if (harms.length > 0) return harms;
   const end = acts.findLast(endsProcess);
   if (end === undefined) return [];
-  // A scenario cuts the power by a kill of a node whose disk tears.
-  const tear = actsOn(eventLog, node, end).findLast(
-    (act) => detailOf(act, "disk").tear !== undefined || isLab(act, "exited"),
-  );
-  return tear !== undefined && detailOf(tear, "disk").tear === true ? [tear, end] : [end];
+  const { tear } = lifetimesOf(eventLog).at(node, end);
+  return tear === undefined ? [end] : [tear, end];
 }
 
 /** The acts of the lab on the node of an event, from the start of the process before its own up to the event. */

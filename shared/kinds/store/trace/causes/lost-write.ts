@@ -14,6 +14,7 @@ import { explainConflict } from "./explain-conflict.ts";
 import { keyStoryOf } from "./key-story.ts";
 import { harmsBehind, tenuresOf } from "./lost-copy.ts";
 import { describeMisses, nounOf, storesOf } from "./write.ts";
+import { isExit } from "../../../../trace/faults/processes.ts";
 
 /** `end`: the event that destroyed the last copy. */
 export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: RecordedEvent): Draft {
@@ -85,7 +86,7 @@ function describeEnd(inquiry: Inquiry, acts: readonly RecordedEvent[]): Sentence
   );
   const clauses = others.map((each) => {
     const node = holderOf(each);
-    if (isLab(each, "kill", "exited")) return `${node} went down and came back without it`;
+    if (isLab(each, "kill") || isExit(each)) return `${node} went down and came back without it`;
     if (each.name === "recovered" || each.name === "start") return `${node} restarted without it`;
     return inquiry.tell(each).words.replace(/^The /, "the ").replace(/\.$/, "");
   });

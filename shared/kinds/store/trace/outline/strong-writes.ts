@@ -63,7 +63,6 @@ export class StrongWrites implements Watcher {
   readonly #logs: Table<string, Log>;
   /** The latest one of each key, and by the id of its request each that a rival log has passed over. */
   readonly #entries: Table<string | number, Entry>;
-  readonly #down: Table<string, boolean>;
   readonly #generation: Cell<number>;
 
   constructor(parts: Parts) {
@@ -73,7 +72,6 @@ export class StrongWrites implements Watcher {
     this.#overwritten = new OverwrittenWrites(parts);
     this.#logs = journal.table();
     this.#entries = journal.table();
-    this.#down = journal.table();
     this.#generation = journal.cell(0);
   }
 
@@ -93,7 +91,6 @@ export class StrongWrites implements Watcher {
   #follow(event: RecordedEvent): void {
     const [node, { name, detail }] = [holderOf(event), typed(event)];
     if (name === "raft-request") for (const key of detail.keys ?? []) this.#reads.giveUp(key);
-    else if (name === "exited" || name === "node-started") this.#down.set(node, name === "exited");
     else if (name === "raft-recovery") this.#recovered(detail);
     else if (listingOf(event)?.logs === "none") {
       this.#logs.deleteIf((log) => log.node === node);
@@ -153,7 +150,8 @@ export class StrongWrites implements Watcher {
   #recovered({ generation = 0 }: DetailOf<"raft-recovery">): void {
     if (generation <= this.#generation.value) return;
     this.#generation.value = generation;
-    const logs = [...this.#logs.all.values()].filter(({ node }) => !this.#down.get(node));
+    const { lifetimes } = this.#parts.stream.model;
+    const logs = [...this.#logs.all.values()].filter(({ node }) => !lifetimes.hasExited(node));
     this.#entries.deleteIf((entry) => logs.some((log) => holds(log, entry)));
   }
 
