@@ -2164,13 +2164,17 @@ export interface SeedFigures extends RunFigures {
 /** It is plain JSON. */
 export interface RunFigures {
   readonly whole: Figures;
-  /** The faults that lasted, in the order of their beginning. */
+  /** The faults that lasted, in the order of their beginning. Each ends at the command that ends it. */
   readonly faults: readonly FaultFigures[];
+  /** The faults for as long as they were active, as tables show them. A kill lasts until the node has started. */
+  readonly intervals: readonly IntervalFigures[];
 }
 
 export interface Figures extends RequestCount {
   /** By the node that was asked. */
   readonly byNode: Readonly<Record<string, RequestCount>>;
+  /** The same, by the state of that node. It is "running" if the node ran for as long as the request lasted. */
+  readonly byState: { readonly [State in ProcessState]?: Readonly<Record<string, RequestCount>> };
   /** Of the successful ones. Null when there is none. */
   readonly reads: Percentiles | null;
   readonly writes: Percentiles | null;
@@ -2190,6 +2194,9 @@ export interface RequestCount {
   /** The part of `failed` whose outcome is unknown. */
   readonly unknown: number;
 }
+
+/** The state of a node for its clients. "unreachable": the lab has no connection to a node of a joined cluster. */
+export type ProcessState = "down" | "starting" | "paused" | "unreachable" | "removed" | "running";
 
 export interface Percentiles {
   readonly medianMs: number;
@@ -2230,6 +2237,13 @@ export interface Phases {
   readonly after: TimeSpan | null;
   /** The titles of the faults that overlap it. */
   readonly alongside: readonly string[];
+}
+
+export interface IntervalFigures extends FaultFigures {
+  /** Null if it lasted to the end of the run. */
+  readonly durationMs: number | null;
+  /** The nodes that did not run throughout it. */
+  readonly unavailable: readonly string[];
 }
 
 /** One scenario file, from the program, from the folder `scenarios` of the lab's data directory, or from a window. */
