@@ -1,0 +1,31 @@
+/** Views learn of starts and exits from the fault model in shared/trace/faults, so that they cannot disagree. */
+import { globSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { exitOf, isProcessStart } from "../../shared/trace/faults/processes.ts";
+import { lifetimesOf } from "../../shared/trace/faults/intervals.ts";
+
+const root = join(import.meta.dirname, "../..");
+
+const allowed = [
+  "shared/trace/faults/processes.ts",
+  // They declare, record and print the events.
+  "shared/events/names.ts",
+  "shared/simulation/machines.ts",
+  "main/lab/cluster.ts",
+  "main/lab/processes/supervisor.ts",
+  "shared/trace/words/lab-sentences.ts",
+  // Claims, judges and the runner of scenarios are independent of the model on purpose.
+  "shared/explain/claims/conditions.ts",
+  "shared/kinds/algorithm/properties.ts",
+  "shared/kinds/store/scenario/expectations/raft-invariants.ts",
+  "shared/scenario/run/cluster.ts",
+];
+
+it("only the fault model reads the raw lifecycle events: use exitOf, isProcessStart or lifetimesOf", () => {
+  const readers = globSync("{shared,main,renderer}/**/*.{ts,tsx}", { cwd: root }).filter((file) => {
+    const code = readFileSync(join(root, file), "utf8").replaceAll(/^\s*(\/\/|\/?\*).*/gm, "");
+    return /(?<!Spawned\[)["'`]exited["'`]|\bexited: "|node-started/.test(code);
+  });
+  expect(readers.map((file) => file.replaceAll("\\", "/")).sort()).toEqual(allowed.toSorted());
+});
