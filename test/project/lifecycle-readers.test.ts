@@ -1,9 +1,7 @@
 /** Views learn of starts and exits from the fault model in shared/trace/faults, so that they cannot disagree. */
-import { globSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { exitOf, isProcessStart } from "../../shared/trace/faults/processes.ts";
-import { lifetimesOf } from "../../shared/trace/faults/intervals.ts";
 
 const root = join(import.meta.dirname, "../..");
 

@@ -34,8 +34,10 @@ export function nameOfSend(eventLog: EventLog, send: RecordedEvent): OneMessage 
 export const canHit = (eventLog: EventLog, send: RecordedEvent): boolean =>
   send.peer !== undefined && send.peer !== send.node && eventLog.receives(send.message!).length > 0;
 
-export const isUpAt = (eventLog: EventLog, node: NodeId, moment: TimeMs): boolean =>
-  (lifetimesOf(eventLog).at(node, { at: moment, id: Infinity }).start?.at ?? Infinity) <= moment;
+export function isUpAt(eventLog: EventLog, node: NodeId, moment: TimeMs): boolean {
+  const { start } = lifetimesOf(eventLog).at(node, { at: moment, id: Infinity });
+  return start !== undefined && start.at <= moment;
+}
 
 /** The crash of a node right behind everything that happens at this moment. Null when it is down then. */
 export function crashAfter(eventLog: EventLog, node: NodeId, moment: TimeMs): WhatIf | null {
