@@ -37,7 +37,7 @@ function session(outcomes: "own" | "all" = "all") {
         conditions: [],
         notes: [],
       }),
-    served(second: number, node: string, ok = true): void {
+    served: (second: number, node: string, ok = true): void => {
       const about = { op: "get", key: asKey("k"), request: asRequestId(`r${second}`) } as const;
       at(second).local(node, "request", about);
       trace.local(node, "reply", { ...about, detail: { ok } });
