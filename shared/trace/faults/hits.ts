@@ -23,13 +23,16 @@ export interface Hits {
 /** A real server has answered, and the lab has thrown the answer away. */
 export const isLostAnswer = (event: TraceEvent): boolean => isLocal(event, "answer-lost");
 
+/** The `request` of a lost answer whose protocol the lab cannot read. */
+export const unnamedRequest = "a request";
+
 /** Who has missed an answer that the lab threw away, and when. `ofClient`: it was a client at the node `caller`. */
 export const missedAnswersIn = (
   events: readonly RecordedEvent[],
-): { at: TimeMs; caller: string | undefined; ofClient: boolean }[] =>
+): { at: TimeMs; caller: string | undefined; ofClient: boolean; request: string | undefined }[] =>
   events.filter(isLostAnswer).map((event) => {
-    const { caller, ofClient = false } = detailOf(event, "answer-lost");
-    return { at: event.at, caller, ofClient };
+    const { caller, ofClient = false, request } = detailOf(event, "answer-lost");
+    return { at: event.at, caller, ofClient, request };
   });
 
 export const isStopped = (event: TraceEvent): boolean =>

@@ -11,6 +11,11 @@ export interface Exchange {
   /** The text in which `after` is searched. It may have passwords, and is never recorded. */
   readonly words: string;
   readonly effect: Effect;
+  /**
+   * Only for a "write" whose reply proves that it changed nothing, such as a DEL of 0 keys: "none", or "unknown" if a
+   * possible write came with it. The evidence goes by this, while `times` goes by `effect`.
+   */
+  readonly actualEffect?: "none" | "unknown" | undefined;
   /** For "unknown": the functions, scripts or commands that may have written, without their arguments. Never recorded. */
   readonly doubts?: readonly string[];
 }
@@ -20,12 +25,19 @@ export type OnExchange = (exchange: Exchange) => void;
 /** The lab tells so many possible writes apart. */
 export const doubtsMax = 32;
 
-/** The one that is more surely a write. Of two equal ones the later, with the doubts of both. */
-export function stronger<Each extends Pick<Exchange, "effect" | "doubts">>(
-  earlier: Each | undefined,
-  later: Each,
-): Each {
+export type Effects = Pick<Exchange, "effect" | "actualEffect" | "doubts">;
+
+/** The one that is more surely a write. Of two equal ones the later, with the doubts and the actual effect of both. */
+export function stronger<Each extends Effects>(earlier: Each | undefined, later: Each): Each {
   if (earlier === undefined) return later;
+  const chosen = byEffect(earlier, later);
+  if (chosen.actualEffect === undefined) return chosen;
+  const both = new Set([earlier, later].map(({ effect, actualEffect }) => actualEffect ?? effect));
+  if (both.has("write")) return { ...chosen, actualEffect: undefined };
+  return { ...chosen, actualEffect: both.has("unknown") ? "unknown" : "none" };
+}
+
+function byEffect<Each extends Effects>(earlier: Each, later: Each): Each {
   if (effects.indexOf(earlier.effect) > effects.indexOf(later.effect)) return earlier;
   if (earlier.doubts === undefined || later.effect !== "unknown") return later;
   return { ...later, doubts: [...new Set([...earlier.doubts, ...(later.doubts ?? [])])].slice(0, doubtsMax) };

@@ -1,6 +1,7 @@
 /** Tells what the commands of one connection to Redis have changed. */
+import { unnamedRequest } from "../../../trace/faults/hits.ts";
 import type { Decoded } from "../types.ts";
-import { type Exchange, type OnExchange, stronger } from "./effects.ts";
+import { type Effects, type Exchange, type OnExchange, stronger } from "./effects.ts";
 
 /** Those with the flag `readonly` in the answer to COMMAND. */
 const reads = `BITCOUNT BITFIELD_RO BITPOS DBSIZE DUMP EVALSHA_RO EVAL_RO EXISTS EXPIRETIME FCALL_RO GEODIST GEOHASH
@@ -27,14 +28,22 @@ export const writeCommands: ReadonlySet<string> = new Set(
   XTRIM ZADD ZDIFFSTORE ZINCRBY ZINTERSTORE ZMPOP ZPOPMAX ZPOPMIN ZRANGESTORE ZREM ZREMRANGEBYLEX ZREMRANGEBYRANK
   ZREMRANGEBYSCORE ZUNIONSTORE PUBLISH SPUBLISH`.split(/\s+/u),
 );
+/**
+ * These reply 0 only if they have changed nothing. Others do not: HSET and ZADD count no updates, DECR replies with a
+ * value, and SINTERSTORE deletes its destination when the result is empty.
+ */
+const countingCommands: ReadonlySet<string> = new Set(
+  `COPY DEL EXPIRE EXPIREAT HDEL HSETNX LINSERT LPUSHX LREM MSETNX PERSIST PEXPIRE PEXPIREAT PFADD RENAMENX RPUSHX SADD
+  SETNX SREM UNLINK XACK XDEL XTRIM ZREM ZREMRANGEBYLEX ZREMRANGEBYRANK ZREMRANGEBYSCORE`.split(/\s+/u),
+);
 const script = /^(?:EVAL|EVALSHA|FCALL)$/u;
 /** After another error, a script may have done a part of its work. */
 const notStarted = /^(?:NOSCRIPT|NOAUTH|NOPERM|LOADING|BUSY|READONLY|MASTERDOWN|MOVED|ASK|CLUSTERDOWN)$/u;
 /** These take something from a key, if it has something. Only their answer tells whether they wrote. */
 const taking = /POP|MOVE$|^(?:GETDEL|MIGRATE|XREADGROUP|XCLAIM|XAUTOCLAIM)$/u;
 const entryId = /^\d+-\d+$/u;
-/** In a longer transaction, the further pops count as writes. */
-const queuedPopsMax = 1_000;
+/** In a longer transaction, the further pops and counting commands count as writes. */
+const queuedMax = 1_000;
 
 /** A value of the protocol. `type`: its first character. `words`: its strings and numbers, as far as a statement has room. */
 export interface Value {
@@ -63,14 +72,15 @@ function hasFoundNothing(name: string, reply: Value): boolean {
   return (type === ":" && words[0] === "0") || codeOf(reply) === "NOKEY";
 }
 
+/** LINSERT replies -1 if it has not found its pivot. */
+const isZeroCount = ({ type, words }: Value): boolean => type === ":" && Number(words[0]) <= 0;
+
 /** `first`: its first argument, which is the text, the hash or the name of a script. */
 type Command = Decoded & { readonly first: string | undefined };
 
-function effectOf(
-  { name, isHeartbeat, first, statement }: Command,
-  reply: Value,
-): Pick<Exchange, "effect" | "doubts"> {
+function effectOf({ name, isHeartbeat, first, statement }: Command, reply: Value): Effects {
   if (isHeartbeat || harmless.has(name) || hasFoundNothing(name, reply)) return { effect: "none" };
+  if (countingCommands.has(name) && isZeroCount(reply)) return { effect: "write", actualEffect: "none" };
   // Without the option GET, nil means that the condition of a SET has failed. The text may be cut before that option.
   const mayHaveFailed = name === "SET" && isNil(reply) && !/ GET\b/iu.test(statement?.text ?? "");
   if (writeCommands.has(name) && !mayHaveFailed) return { effect: "write" };
@@ -83,24 +93,34 @@ class Transaction {
   exchange: Exchange | undefined;
   /** By position: the commands whose effect only the answer to EXEC tells. */
   readonly #pops = new Map<number, Command>();
+  /** The positions of the counting commands. They have changed nothing until their results say otherwise. */
+  readonly #counting = new Set<number>();
   #length = 0;
 
   queue(command: Command | undefined, exchange: Exchange): void {
-    const isPop = command !== undefined && taking.test(command.name) && this.#pops.size < queuedPopsMax;
+    const isPop = command !== undefined && taking.test(command.name) && this.#pops.size < queuedMax;
     if (isPop) this.#pops.set(this.#length, command);
-    this.exchange = stronger(this.exchange, isPop ? { ...exchange, effect: "none" } : exchange);
+    const isCounting = countingCommands.has(exchange.name) && this.#counting.size < queuedMax;
+    if (isCounting) this.#counting.add(this.#length);
+    this.exchange = stronger<Exchange>(this.exchange, {
+      ...exchange,
+      ...(isPop && { effect: "none" }),
+      ...(isCounting && { actualEffect: "none" }),
+    });
     this.#length += 1;
   }
 
   takeResult(position: number, result: Value): void {
+    if (isError(result)) return;
     const pop = this.#pops.get(position);
-    if (pop !== undefined && !isError(result))
-      this.exchange = stronger(this.exchange, exchangeOf(pop, result));
+    if (pop !== undefined) this.exchange = stronger(this.exchange, exchangeOf(pop, result));
+    if (this.#counting.has(position) && !isZeroCount(result))
+      this.exchange = { ...this.exchange!, actualEffect: undefined };
   }
 }
 
 const exchangeOf = (command: Command | undefined, reply: Value): Exchange => ({
-  name: command?.name ?? "a request",
+  name: command?.name ?? unnamedRequest,
   words: command?.statement?.text ?? "",
   ...(command ? effectOf(command, reply) : { effect: "unknown" }),
 });

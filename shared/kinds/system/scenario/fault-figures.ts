@@ -33,6 +33,8 @@ interface LostRequests {
   readonly count: number;
   /** As in the event "answer-lost". */
   readonly effect: string;
+  /** How many of these writes changed nothing, by their replies. */
+  readonly noOps?: number;
 }
 
 const requestsShownMax = 4;
@@ -47,17 +49,21 @@ function countRequests(lost: readonly RecordedEvent[]): LostRequests[] {
   return [...Map.groupBy(details, ({ request, effect }) => `${effect} ${request}`).values()]
     .map((same) => {
       const { request = "a request", effect = "unknown" } = same[0]!;
-      return { request, count: same.length, effect };
+      const noOps = same.filter(({ actualEffect }) => actualEffect === "none").length;
+      return { request, count: same.length, effect, ...(noOps > 0 && { noOps }) };
     })
     .sort((a, b) => b.count - a.count);
+}
+
+function describeRequests({ request, count, effect, noOps }: LostRequests): string {
+  if (noOps === undefined) return `${count} × ${request}${effectNotes[effect] ?? ""}`;
+  return `${count} × ${request} ${noOps === count ? "that" : `of which ${noOps}`} changed nothing`;
 }
 
 /** "lost 3 answers (2 × COMMIT, 1 × INSERT)". */
 function describeLost({ lostRequests = [] }: FaultEffect): string {
   const total = lostRequests.reduce((sum, { count }) => sum + count, 0);
-  const shown = lostRequests
-    .slice(0, requestsShownMax)
-    .map(({ request, count, effect }) => `${count} × ${request}${effectNotes[effect] ?? ""}`);
+  const shown = lostRequests.slice(0, requestsShownMax).map(describeRequests);
   if (lostRequests.length > requestsShownMax) shown.push("and others");
   return `lost ${plural(total, "answer")}${shown.length > 0 ? ` (${shown.join(", ")})` : ""}`;
 }

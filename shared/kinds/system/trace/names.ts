@@ -53,13 +53,15 @@ export const systemEvents = {
   /**
    * On the lane of the node that has answered `request`: the lab has thrown the answer away. `loss` is the id of the lab's
    * "lose-answers". `caller` is the node that had dialled, or with `ofClient` the client's location. `effect`: whether
-   * the request has changed something for good.
+   * the request has changed something for good. `actualEffect`: only for a "write" whose reply proves that it changed
+   * nothing, such as a DEL of 0 keys. It is "unknown" if a possible write came with it.
    */
   "answer-lost": {
     loss: number,
     port: text,
     request: text,
     effect: optional(oneOf("write", "none", "refused", "unknown")),
+    actualEffect: optional(oneOf("none", "unknown")),
     as: text,
     caller: optional(text),
     ofClient: mark,

@@ -207,3 +207,27 @@ it("keeps all possible writes of a transaction, and tells scripts apart", () => 
   expect(sql("commit", "COMMIT", "I", ask)!.doubts).toEqual(["pay", "round"]);
   expect(redis(["EVALSHA", "a1", "1", "k"])!.doubts).toEqual(["EVALSHA a1"]);
 });
+
+it.each([
+  ["DEL k", ":0", "none"],
+  ["DEL k", ":1", undefined],
+  ["SETNX k 1", ":0", "none"],
+  ["LINSERT k BEFORE a b", ":-1", "none"],
+  ["HSET k f 1", ":0", undefined],
+  ["ZADD k 1 m", ":0", undefined],
+  ["DECR k", ":0", undefined],
+  ["SINTERSTORE k a b", ":0", undefined],
+  ["INCR k;DEL l", ":1;:0", undefined],
+  ["DEL l;INCR k", ":0;:1", undefined],
+  ["DEL l;EVALSHA a 0;DEL m", ":0;:0;:0", "unknown"],
+  ["MULTI;ZCARD k;ZREMRANGEBYSCORE k 0 1;EXEC", "+OK;+QUEUED;+QUEUED;*2;:3;:0", "none"],
+  ["MULTI;SREM k a;LREM l 0 a;EXEC", "+OK;+QUEUED;+QUEUED;*2;:1;:0", undefined],
+  ["MULTI;SREM k a;LREM l 0 a;EXEC", "+OK;+QUEUED;+QUEUED;*2;-WRONGTYPE No;:0", "none"],
+  ["MULTI;DECR k;DEL l;EXEC", "+OK;+QUEUED;+QUEUED;*2;:0;:0", undefined],
+  ["MULTI;LPOP k;DEL l;EXEC", "+OK;+QUEUED;+QUEUED;*2;$1;a;:0", undefined],
+  ["MULTI;EVALSHA a 0;DEL l;EXEC", "+OK;+QUEUED;+QUEUED;*2;:0;:0", "unknown"],
+])("Redis' %s with the answer %s stays a write, with the actual effect %s", (request, answer, actual) => {
+  const [out, back] = [request, answer].map((text) => `${text};`.replaceAll(";", "\r\n"));
+  const { effect, actualEffect } = connect("resp")(out!, back!)!;
+  expect([effect, actualEffect]).toEqual(["write", actual]);
+});

@@ -81,7 +81,7 @@ export class AnswerLosses {
     { id, as = "reset" }: LossInForce,
     caller: Party,
     { server, port }: Target,
-    { name, effect }: Exchange,
+    { name, effect, actualEffect }: Exchange,
   ): void {
     const location = this.#links.locationOf(caller);
     this.#onLost(server.node, {
@@ -89,6 +89,7 @@ export class AnswerLosses {
       port,
       request: name,
       effect,
+      ...(actualEffect && { actualEffect }),
       as,
       ...(location !== null && { caller: location }),
       ...(isClient(caller) && { ofClient: true }),

@@ -44,3 +44,7 @@ it("lets scripts through that differ each time, so that a write is reached", () 
   const scripts = Array.from({ length: 100 }, (_, index) => possible(`script ${index}`));
   expect(taken({}, [...scripts, write]).slice(-2)).toEqual([false, true]);
 });
+
+it("lets a write that changed nothing use up the times", () => {
+  expect(taken({}, [{ ...write, actualEffect: "none" }, write])).toEqual([true, false]);
+});
