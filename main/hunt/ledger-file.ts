@@ -106,6 +106,7 @@ const smallestPlanSchema = z.object({
     overlaps: z.enum(["together", "in-turn"]).optional(),
     delayMs: span.to.optional(),
     losesFirstTo: z.enum(["clients", "nodes"]).optional(),
+    losesAfter: z.string().optional(),
     resetsOnly: z.string().optional(),
   }),
   /** The length of the load, before and after. */

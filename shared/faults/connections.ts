@@ -162,7 +162,8 @@ export const connectionFaults = {
       isEnd: (loss) => loss.share === 0,
       chance: {
         decides: ({ share: part = 1 }) => part > 0 && part < 1,
-        without: ({ share: _share, ...loss }, callers) => ({
+        without: ({ share: _share, ...loss }, callers, request) => ({
+          ...(request !== undefined && { after: request }),
           ...loss,
           callers: loss.callers ?? callers,
           times: 1,

@@ -38,8 +38,11 @@ export interface Row<Value, Action = object> {
   problems?(value: Value, path: Path, names: NodeNames): Problem[];
   /** The action that takes it back. */
   undo?(value: Value): Action;
-  /** For shrinking, where chance may decide what it hits: whether it does, and the value that hits the first of `callers`. */
-  readonly chance?: { decides(value: Value): boolean; without(value: Value, callers: Callers): Value };
+  /** For shrinking, where chance may decide what it hits: whether it does, and the value that hits the first `request` of `callers`. */
+  readonly chance?: {
+    decides(value: Value): boolean;
+    without(value: Value, callers: Callers, request?: string): Value;
+  };
   /** For shrinking, where it may be aimed at all nodes: whether it is, and the value that is aimed at one. */
   readonly aim?: { isAtAll(value: Value): boolean; at(node: NodeId): Value };
   /** How Ctrl+Z offers that action. */

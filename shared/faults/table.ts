@@ -91,9 +91,10 @@ export const isByChance = <Name extends FaultName>({ name, value }: ActionOf<Nam
 export const withoutChance = <Name extends FaultName>(
   action: ActionOf<Name>,
   callers: Callers,
+  request?: string,
 ): ActionOf<Name> => ({
   ...action,
-  value: rows[action.name].chance!.without(action.value, callers),
+  value: rows[action.name].chance!.without(action.value, callers, request),
 });
 
 export const isAimedAtAll = <Name extends FaultName>({ name, value }: ActionOf<Name>): boolean =>

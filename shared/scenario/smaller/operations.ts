@@ -19,6 +19,8 @@ export interface Seen extends Span {
   readonly isWrite: boolean;
   /** Who has missed an answer at its node meanwhile, because the lab lost it. */
   readonly lostTo?: Callers | undefined;
+  /** The requests that its node has most likely sent for it, and whose answers were lost. */
+  readonly lostRequests?: readonly string[] | undefined;
 }
 
 /** A proof can show so many operations whole. */
@@ -35,6 +37,15 @@ export function seenIn(
 ): Seen[] {
   const writes = new Set(history.filter(isWrite).map(({ invoked }) => invoked));
   const losses = missedAnswersIn(events).map((loss) => ({ ...loss, at: loss.at - (span?.from ?? 0) }));
+  // The lab cannot see for which operation a node sends a request. The newest write in flight is the best guess.
+  const lossesByCall = Map.groupBy(
+    losses.filter(({ ofClient }) => !ofClient),
+    ({ caller, at }) =>
+      calls.findLastIndex(
+        ({ call, invoked, invokedAt, returnedAt }) =>
+          invokedAt <= at && at <= (returnedAt ?? Infinity) && call.node === caller && writes.has(invoked),
+      ),
+  );
   return sent.flatMap(({ operation, call }) => {
     if (calls[call] === undefined) return [];
     const { invoked, invokedAt, returnedAt, outcome, call: request } = calls[call];
@@ -51,6 +62,9 @@ export function seenIn(
       node: request.node,
       isWrite: writes.has(invoked),
       ...(loss && { lostTo: loss.ofClient ? ("clients" as const) : ("nodes" as const) }),
+      ...(lossesByCall.has(call) && {
+        lostRequests: lossesByCall.get(call)!.flatMap((each) => each.request ?? []),
+      }),
     };
   });
 }
@@ -147,7 +161,7 @@ function withEarlierRead(ofKey: readonly Seen[], focus: readonly Seen[]): Seen[]
 }
 
 /** In the order of the load. */
-function withNeeded(part: readonly Seen[], all: readonly Seen[]): Seen[] {
+export function withNeeded(part: readonly Seen[], all: readonly Seen[]): Seen[] {
   const kept = new Set(part.map(({ operation }) => operation.id));
   // A client of logs polls the keys of its latest "assign".
   const polling = new Set<number>();

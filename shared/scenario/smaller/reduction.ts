@@ -38,6 +38,8 @@ export interface Reduction extends Span {
   readonly delayMs?: TimeMs | undefined;
   /** A fault that loses a share of the answers loses just the first one to these callers instead. */
   readonly losesFirstTo?: Callers | undefined;
+  /** With `losesFirstTo`: the request whose answer is lost. By default any write. */
+  readonly losesAfter?: string | undefined;
   /** A reset of all connections resets just those of this node instead. */
   readonly resetsOnly?: string | undefined;
 }
@@ -99,10 +101,11 @@ function randomIn(action: Action): FaultSpan["random"] {
 }
 
 /** The action as the reduction plays it. */
-function actionIn({ delayMs, losesFirstTo, resetsOnly }: Reduction, action: Action): Action {
+function actionIn({ delayMs, losesFirstTo, losesAfter, resetsOnly }: Reduction, action: Action): Action {
   if (!isFault(action)) return action;
   if (resetsOnly !== undefined && isAimedAtAll(action)) return aimedAt(action, resetsOnly as NodeId);
-  if (losesFirstTo !== undefined && isByChance(action)) return withoutChance(action, losesFirstTo);
+  if (losesFirstTo !== undefined && isByChance(action))
+    return withoutChance(action, losesFirstTo, losesAfter);
   if (action.name === "link" && action.value.latency === null && delayMs !== undefined)
     return { name: "link", value: { ...action.value, latency: { kind: "constant", ms: delayMs } } };
   return action;

@@ -10,6 +10,7 @@
  * as a steady reduction (./steady.ts) before they are tried as they were. What is steady stays so while it shrinks.
  */
 import type { TimeMs } from "../../ids.ts";
+import { singleLosses } from "./lost-requests.ts";
 import { fewOperations, focusOf, partsOf, type Seen } from "./operations.ts";
 import { distance, type Reduction, type Span } from "./reduction.ts";
 import {
@@ -63,13 +64,18 @@ export function* smallerCuts(
   for (;;) {
     const parts = operationCuts(searched, best, load);
     const early = parts.splice(0, load.length > fewOperations ? earlyPartsMax : 0);
+    const single = singleLosses(searched, best, load);
+    const [unnamed, named] = [single.unnamed.map(candidateOf), single.named.map(candidateOf)];
+    // Beside other faults, a lost answer may have nothing to do with the failure.
+    const hasOnlyLosses = best.faults.every((index) => searched.faults[index]!.random === "answers");
     const [next] = [
       ...(best.operations === undefined ? [] : steadier(searched, best, load)),
-      ...early,
+      ...(hasOnlyLosses ? [...early.toSpliced(1, 0, ...unnamed), ...named] : early),
       ...(best.operations === undefined ? steadier(searched, best, load) : []),
       ...fewerFaults(searched, best, proof, load),
       ...shorterLoads(searched, best, proof),
       ...parts,
+      ...(hasOnlyLosses ? [] : [...unnamed, ...named]),
     ]
       .filter((each) => missesOf(each) < each.triesMax)
       .toSorted((a, b) => missesOf(a) - missesOf(b));
@@ -83,8 +89,14 @@ export function* smallerCuts(
 
 /** A candidate whose tries count apart from those with other operations, another delay or other times. */
 function candidateOf(reduction: Reduction): Candidate {
-  const { operations, delayMs, overlaps, resetsOnly } = reduction;
-  const name = JSON.stringify([operations?.map(({ id }) => id).toSorted(), delayMs, overlaps, resetsOnly]);
+  const { operations, delayMs, overlaps, resetsOnly, losesAfter } = reduction;
+  const name = JSON.stringify([
+    operations?.map(({ id }) => id).toSorted(),
+    delayMs,
+    overlaps,
+    resetsOnly,
+    losesAfter,
+  ]);
   return { reduction, name, triesMax: triesMax.others };
 }
 

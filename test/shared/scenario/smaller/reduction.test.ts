@@ -92,6 +92,8 @@ it("a constant delay lasts until the last answer, and a random loss of answers b
     { share: 0 },
   ]);
   expect(parseScenario(scenarioToYaml(cut), "cut.yaml")).toEqual(cut);
+  const [named] = reducible.scenarioOf({ ...steady, faults: [0], losesAfter: "LPOP" }).planned!.faults;
+  expect(named!.do.value).toEqual({ callers: "nodes", times: 1, after: "LPOP" });
   // Only the end of the plan heals this cut.
   expect(reducible.scenarioOf({ ...steady, faults: [2] }).planned!.until).toBe(30_000);
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { createRandom } from "../../../../shared/random.ts";
+import type { Seen } from "../../../../shared/scenario/smaller/operations.ts";
 import type { Reduction, Span } from "../../../../shared/scenario/smaller/reduction.ts";
 import { smallerCuts } from "../../../../shared/scenario/smaller/search.ts";
 
@@ -82,4 +83,24 @@ it("a failure that never comes again ends the search, and each cut gets a second
   const { size } = new Set(names);
   expect([best, new Set(names.slice(0, size)).size]).toEqual([whole, size]);
   expect(names.length).toBeGreaterThanOrEqual(2 * size);
+});
+
+it("tries each kind of request that lost an answer, first without its name, although the proof cites none", () => {
+  const lost: Record<number, string[]> = { 8: ["ZADD"], 11: ["ZPOPMIN"], 13: ["a request"] };
+  const load = Array.from({ length: 40 }, (_, id): Seen => ({
+    operation: { id, at: 100 * id, client: 1, f: id % 2 === 0 ? "submit" : "take" },
+    from: 100 * id,
+    to: 100 * id + 5,
+    isCited: id === 30,
+    hasCitedKey: true,
+    node: "A",
+    isWrite: true,
+    lostRequests: lost[id],
+  }));
+  const searched = { faults: [{ ...faults[0]!, random: "answers" as const }], canBeginLater: true };
+  const cuts = smallerCuts(searched, { ...whole, faults: [0] }, { proof: null, load });
+  const tried = Array.from({ length: 12 }, () => cuts.next(null).value as Reduction)
+    .filter(({ losesFirstTo }) => losesFirstTo)
+    .map(({ operations, losesAfter = "any" }) => `${operations!.map(({ id }) => id).join()} ${losesAfter}`);
+  expect(tried).toEqual(["1,8 any", "0,11 any", "0,13 any", "1,8 ZADD", "0,11 ZPOPMIN"]);
 });
