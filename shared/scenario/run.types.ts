@@ -146,6 +146,8 @@ export interface RunRecord {
   readonly calls: readonly CallRecord[];
   /** What a load on programs or real servers has sent. */
   readonly sent?: readonly SentOperation[];
+  /** True when the load has repeated the operations of an earlier run. */
+  readonly isReplay?: boolean;
   readonly snapshots: ReadonlyMap<string, readonly NodeView[]>;
   /** The states at the end. */
   readonly final: readonly NodeView[];

@@ -157,6 +157,11 @@ const plannedSchema = z.strictObject({
       "When the calm begins: every link is healed, and every node resumed or restarted. By default, nothing is repaired.",
     ),
   restarts: z.boolean().optional().describe("False: nodes that are down stay down in the calm."),
+  awaitLoss: duration
+    .optional()
+    .describe(
+      "If the last `lose-answers` has lost no answer by its end, it waits up to this long for its request.",
+    ),
 });
 export type Plan = z.infer<typeof plannedSchema>;
 

@@ -105,7 +105,13 @@ function loadSource({ mix, prefixes, replay, ...others }: NonNullable<Scenario["
   };
 }
 
-function plannedSource({ faults, operations, until, restarts }: NonNullable<Scenario["planned"]>): Fields {
+function plannedSource({
+  faults,
+  operations,
+  until,
+  restarts,
+  awaitLoss,
+}: NonNullable<Scenario["planned"]>): Fields {
   return given({
     faults: isEmpty(faults)
       ? undefined
@@ -118,6 +124,7 @@ function plannedSource({ faults, operations, until, restarts }: NonNullable<Scen
           do: actionSource(action),
         })),
     until: until === undefined ? undefined : durationText(until),
+    awaitLoss: awaitLoss === undefined ? undefined : durationText(awaitLoss),
     restarts,
   });
 }

@@ -3,7 +3,7 @@
  *
  * A replay is kept as a test, and must pass once the bug is fixed. It cannot run longer or faster, and it lacks most of
  * what the whole load did. So a gap that only more operations could close does not make it unknown. It still needs a
- * write that succeeded, nodes that have recovered, and answers to its final reads.
+ * fault that hit, a write that succeeded, nodes that have recovered, and answers to its final reads.
  */
 import type { FaultInterval, History, Operation } from "../types.ts";
 import { isRetry } from "./final-reads.ts";

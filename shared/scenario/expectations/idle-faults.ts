@@ -5,7 +5,7 @@
  */
 import { noFaultTested } from "../../checks/evidence/faults.ts";
 import { detailOf } from "../../events/typed.ts";
-import { type FaultCase, faultsIn, isOfPossibleWrite } from "../../trace/faults/cases.ts";
+import { type FaultCase, faultsIn, isOfNoOp, mayHaveWritten } from "../../trace/faults/cases.ts";
 import type { RunRecord, RunVerdict } from "../run.types.ts";
 
 /** One for each name. All faults of its action must be idle, and so must its repetitions. */
@@ -18,10 +18,14 @@ function idleByHand(faults: readonly FaultCase[], isIdle: (fault: FaultCase) => 
   return [...new Map(idle.map((fault) => [fault.name, fault])).values()];
 }
 
-function describeIdle({ name, kind, links, isUnused, impact, lost }: FaultCase): string {
+function describeIdle({ name, kind, links, isUnused, impact, lost, action }: FaultCase): string {
   const fault = `The fault "${name}"`;
-  if (lost?.some(isOfPossibleWrite))
+  if (lost?.some(mayHaveWritten))
     return `${fault} lost no answer to a known write, and the lab cannot tell whether the other requests wrote: name the write with "after"${impact === "idle" ? ', or give the fault "times" and more requests' : ""}.`;
+  if (lost?.some(isOfNoOp))
+    return `${fault} tested no write, because the ${detailOf(lost.find(isOfNoOp), "answer-lost").request} that lost its answer changed nothing: name the write that you mean with "after".`;
+  if (kind === "answers" && action === undefined)
+    return `${fault} lost no answer to a request that was carried out: let it wait for its request with "awaitLoss: 10s" under "planned", check that it matches a request that is still made, or hunt again.`;
   if (kind === "answers")
     return `${fault} lost no answer to a request that was carried out: check that "from" is the caller, "to" is the node that answers, and such a request is made meanwhile.`;
   if (impact === "moot") return `${fault} tested nothing, because the nodes never talk to each other.`;
@@ -31,15 +35,27 @@ function describeIdle({ name, kind, links, isUnused, impact, lost }: FaultCase):
 }
 
 /**
+ * The losses of answers, if all have missed. A replay was kept for what they hit, so no other fault makes up for them.
+ * In a storm any other fault does, and only no-ops need advice of their own.
+ */
+function missedLosses(faults: readonly FaultCase[], isReplay: boolean): FaultCase[] {
+  const losses = faults.filter(({ kind }) => kind === "answers");
+  if (!(isReplay ? losses : faults).every(({ impact }) => impact === "idle")) return [];
+  return isReplay ? losses : losses.filter(({ lost }) => lost?.some(isOfNoOp));
+}
+
+/**
  * A sentence for each fault that rules out a pass. A cut that only came at a quiet moment does not. Nor does the loss
- * of a share of the answers in a replay, whose few answers may all get through by chance.
+ * of a share of the answers in a replay, if another loss has hit.
  */
 export function misaimedFaults(faults: readonly FaultCase[], isReplay = false): string[] {
   const mustLose = ({ kind, event }: FaultCase) =>
     kind === "answers" && !(isReplay && (detailOf(event, "lose-answers").share ?? 1) < 1);
-  return idleByHand(faults, (fault) => fault.impact === "idle" && (fault.isUnused || mustLose(fault))).map(
-    describeIdle,
+  const written = idleByHand(
+    faults,
+    (fault) => fault.impact === "idle" && (fault.isUnused || mustLose(fault)),
   );
+  return [...new Set([...written, ...missedLosses(faults, isReplay)])].map(describeIdle);
 }
 
 /** Tells whether a fault has tested nothing. Without a check, the recording alone tells that. */
@@ -57,7 +73,7 @@ export const isUntestedPass = (faults: readonly FaultCase[], verdict: RunVerdict
   verdict.verdict === "holds" && faults.length > 0 && faults.every(idlenessIn(verdict));
 
 function describeUntested(faults: readonly FaultCase[]): string {
-  if (faults.some(({ lost }) => lost?.some(isOfPossibleWrite)))
+  if (faults.some(({ lost }) => lost?.some(mayHaveWritten)))
     return 'No fault tested anything, as far as the lab can tell: it lost no answer to a known write. Name the write with "after" in a "lose-answers" of your own.';
   return faults.some(({ impact }) => impact === "moot")
     ? "No fault tested anything, because the nodes never talk to each other."

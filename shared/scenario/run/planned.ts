@@ -11,6 +11,7 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Action, Plan } from "../schema.ts";
 import { describeAction } from "../describe.ts";
 import type { Acts } from "./acts.ts";
+import type { AwaitedLoss } from "./awaited-loss.ts";
 import type { ClusterWatch } from "./cluster.ts";
 import type { Timers } from "./timers.ts";
 
@@ -20,6 +21,7 @@ export interface PlannedOptions {
   readonly acts: Acts;
   readonly cluster: ClusterWatch;
   readonly timers: Timers;
+  readonly awaited?: AwaitedLoss | undefined;
   /** Called when the calm is over. */
   readonly over?: () => void;
 }
@@ -62,14 +64,15 @@ export class Planned {
   }
 
   start(): void {
-    const { plan, timers } = this.#options;
+    const { plan, timers, awaited } = this.#options;
     this.#playFaults();
     this.#playOperations();
     if (plan.until === undefined) return;
     const { until } = plan;
     const endStorm = () => {
       this.#phase = "ending";
-      this.#goOn();
+      if (awaited && awaited.planned.end === undefined) this.#endLoss(awaited);
+      else this.#goOn();
     };
     // The timer is set a second time when it fires, so that it comes after everything else that ends at the same
     // moment.
@@ -77,15 +80,26 @@ export class Planned {
   }
 
   #playFaults(): void {
-    const { timers } = this.#options;
+    const { timers, awaited } = this.#options;
     for (let next = this.#faults[this.#fault]; next !== undefined; next = this.#faults[this.#fault]) {
       if (next.at > timers.now) {
         timers.set(next.at, () => this.#playFaults());
         return;
       }
       this.#fault += 1;
-      this.#perform(next.do);
+      if (next === awaited?.planned.end) this.#endLoss(awaited);
+      else this.#perform(next.do);
     }
+  }
+
+  /** Other faults keep their times meanwhile, but the calm waits. */
+  #endLoss(awaited: AwaitedLoss): void {
+    this.#open += 1;
+    awaited.whenOver(() => {
+      this.#open -= 1;
+      if (awaited.planned.end) this.#perform(awaited.planned.end.do);
+      else this.#goOn();
+    });
   }
 
   #playOperations(): void {

@@ -75,6 +75,7 @@ export interface RecordedRun {
   }[];
   readonly span?: { readonly from: TimeMs; readonly to: TimeMs };
   readonly stepFaults?: readonly { readonly from: TimeMs; readonly to: TimeMs }[];
+  readonly isReplay?: boolean;
 }
 
 type LinkBand = Extract<Band, { kind: "link" }>;
@@ -139,10 +140,7 @@ function caseOfAct(event: RecordedEvent, acts: readonly RecordedEvent[], traffic
   // A loss of answers lasts until the lab ends it, or until it has taken as many as it may.
   const loss = detailOf(event, "lose-answers");
   const lost = traffic.answersLostBy(event);
-  const counted = lost.filter((each) => {
-    const { effect = "write" } = detailOf(each, "answer-lost");
-    return loss.after === undefined ? effect === "write" : effect !== "refused";
-  });
+  const counted = lost.filter((each) => usesUpTimes(each, loss.after));
   const ending = acts.find((act) => detailOf(act, "end-answer-loss").ids?.includes(loss.id ?? 0));
   // One that has only met possible writes stays in force, but does nothing after its last answer.
   const taken = counted.length > 0 ? counted : lost.filter(isOfPossibleWrite);
@@ -153,6 +151,32 @@ function caseOfAct(event: RecordedEvent, acts: readonly RecordedEvent[], traffic
 
 export const isOfPossibleWrite = (lost: RecordedEvent): boolean =>
   detailOf(lost, "answer-lost").effect === "unknown";
+
+/** `after` is that of the fault which has lost this answer. */
+export function usesUpTimes(lost: RecordedEvent, after: string | undefined): boolean {
+  const { effect = "write" } = detailOf(lost, "answer-lost");
+  return after === undefined ? effect === "write" : effect !== "refused";
+}
+
+/** Whether the lost answer was that of a write which changed nothing. */
+export const isOfNoOp = (lost: RecordedEvent): boolean =>
+  detailOf(lost, "answer-lost").actualEffect !== undefined;
+
+/** Whether the request was a possible write, or a no-op together with one. */
+export const mayHaveWritten = (lost: RecordedEvent): boolean =>
+  isOfPossibleWrite(lost) || detailOf(lost, "answer-lost").actualEffect === "unknown";
+
+/** In a replay, a possible write is a hit: the fix of a bug often moves a write into a script or a function. */
+function impactOfLoss({ event, lost = [] }: Uncounted, record: RecordedRun, traffic: Traffic): FaultImpact {
+  const { after } = detailOf(event, "lose-answers");
+  const counted = lost.filter((each) => usesUpTimes(each, after));
+  if (counted.some((each) => after !== undefined || !isOfNoOp(each))) return "hit";
+  const possible = lost.filter(mayHaveWritten);
+  if (possible.length === 0) return "idle";
+  if (record.isReplay) return "hit";
+  // Where no-ops were lost, the known writes on that link may all be no-ops too.
+  return counted.length === 0 && hasMissedWrite(possible, record, traffic) ? "idle" : "moot";
+}
 
 /**
  * Whether a loss that met only possible writes could have hit a known one: the operations that it met make such a write
@@ -192,14 +216,12 @@ function withHits(fault: Uncounted, record: RecordedRun, eventLog: EventLog, tra
   const isAnsweredLater = (call: RecordedRun["calls"][number]) =>
     call.outcome === "ok" && call.invokedAt > from;
   let impact: FaultImpact | undefined;
-  const possible = hits.lostAnswers === 0 ? named.lost!.filter(isOfPossibleWrite) : [];
   if (hasMissed && traffic.areIndependent) impact = "moot";
-  else if (possible.length > 0) impact = hasMissedWrite(possible, record, traffic) ? "idle" : "moot";
-  else if (hasMissed || isUnused || (hits.lostAnswers ?? hits.resetConnections) === 0) impact = "idle";
+  else if (named.kind === "answers") impact = impactOfLoss(fault, record, traffic);
+  else if (hasMissed || isUnused || hits.resetConnections === 0) impact = "idle";
   else if (event.name === "rule" && hits.messages) impact = "hit";
   else if (hits.resetConnections && record.calls.some(isAnsweredLater)) impact = "hit";
-  else if (hits.lostAnswers || calls.some((call) => call.outcome === "unknown" && call.invokedAt < from))
-    impact = "hit";
+  else if (calls.some((call) => call.outcome === "unknown" && call.invokedAt < from)) impact = "hit";
   const index = record.stepFaults?.findLastIndex(
     (act) => act.from - nearlyMs <= from && from <= act.to + skewMs,
   );

@@ -30,7 +30,22 @@ const slowLink = (to: string) => during({ link: { from: "app-1", to, latency: "9
 const restart = [{ kill: "db" }, { restart: "db" }];
 const noWarning = (pattern: string) => new RegExp(`^(?!.* warning ).*${pattern}`);
 
+const keptReplay = (name: string, more: object) => ({
+  name,
+  load: { for: "100ms", replay: [{ id: 1, at: "50ms", client: 1, f: "like" }] },
+  fields: {
+    planned: { faults: [{ at: 0, do: { "lose-answers": { to: "db", times: 1 } } }], until: "60ms", ...more },
+  },
+});
+
 export const idleFaults: Case[] = application("tally", undefined, [
+  ["retries-late", "unknown", /lost no answer .*awaitLoss/, keptReplay("a replay whose loss ends early", {})],
+  [
+    "retries-late",
+    "invalid",
+    /requests were made/,
+    keptReplay("a replay whose loss waits", { awaitLoss: "30s" }),
+  ],
   [
     "retries",
     "unknown",

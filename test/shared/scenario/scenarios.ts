@@ -245,6 +245,7 @@ export const scenarios: fc.Arbitrary<Scenario> = fc
             faults: fc.array(fc.record({ at: duration, do: fault }), { maxLength: 4 }),
             operations: fc.array(fc.record({ at: duration, client: text, do: call }), { maxLength: 4 }),
             until: duration,
+            awaitLoss: duration,
           },
           { requiredKeys: ["until"] },
         ),

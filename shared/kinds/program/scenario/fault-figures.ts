@@ -64,7 +64,7 @@ export function untestedKind({ scenario, record, faults }: Subject): {
   if (missing !== undefined)
     return untested(`No ${nouns[missing]} took place: give the run more time, or fewer kinds of fault.`);
   const idle = effects.find(({ stopped }) => stopped === 0);
-  // A replay cannot send more, so a mended program may have nothing under way at its cut.
+  // A replay cannot send more, so the general rule is enough: one of its faults must hit.
   if (idle === undefined || scenario.load?.replay !== undefined)
     return { untested: [], sentences: effects.map(describeEffect) };
   if (countsIn(record.final)?.betweenNodes !== 0)

@@ -36,7 +36,7 @@ export function lossesBeyondTimes(faults: readonly FaultCase[]): string[] {
  */
 export function backgroundLosses(record: RecordedRun, faults: readonly FaultCase[]): string[] {
   const start = startOf(record);
-  const hits = faults.filter((fault) => fault.hits.lostAnswers);
+  const hits = faults.filter((fault) => fault.hits.lostAnswers && fault.impact === "hit");
   if (hits.some(({ event }) => detailOf(event, "lose-answers").after !== undefined)) return [];
   const writes = hits.flatMap(({ lost = [] }) => lost.filter(isOfKnownWrite));
   const meetsOperation = ({ at }: RecordedEvent) =>

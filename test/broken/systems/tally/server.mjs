@@ -12,6 +12,9 @@ const ways = {
   /** No mistake: a fault nearly always begins in the middle of an operation. */
   slow: (url, method) => sleep(200).then(() => ask(url, method)),
   retries: (url, method) => ask(url, method).catch(() => ask(url, method)),
+  /** Its first write comes after the planned end of a short fault. */
+  "retries-late": (url, method) =>
+    sleep(url === "/like" && count++ === 0 ? 500 : 0).then(() => ways.retries(url, method)),
   /** The lab takes a GET for a read, so this retry never happens. */
   "retries-a-get": (url, method) => (url === "/view" ? ways.retries(url, "GET") : ask(url, method)),
   "own-counts": (url) => Promise.resolve(String(url === "/count" ? count : ++count)),

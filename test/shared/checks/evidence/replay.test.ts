@@ -57,7 +57,6 @@ const idleLoss: FaultInterval = { ...firstCut, name: "lose answers", impact: "id
 
 it.each<[string, Case]>([
   ["its fault came before the first write", { operations: paid, faults: [earlyKill] }],
-  ["its fault lost no answer", { operations: paid, faults: [idleLoss] }],
   ["its fault hit the only read of one kind", { operations: ["look timeout", ...paid], faults: [firstCut] }],
   [
     "one kind of write is always refused",
@@ -84,6 +83,7 @@ it.each<[string, Case]>([
     "nothing is answered",
     { operations: ["pay timeout", "pay timeout retry", "total timeout final"], faults: [firstCut] },
   ],
+  ["its fault lost no answer", { operations: paid, faults: [idleLoss] }],
   ["every write is refused", { operations: ["pay refused", "pay refused retry", "total ok final"] }],
   [
     "a write still fails at the end",

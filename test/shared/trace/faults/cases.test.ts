@@ -70,7 +70,7 @@ it.each([
 });
 
 it.each([
-  [0.5, true, 0],
+  [0.5, true, 1],
   [1, true, 1],
   [0.5, false, 1],
 ])(
@@ -83,6 +83,35 @@ it.each([
     );
   },
 );
+
+const lostAnswers = {
+  write: { effect: "write" },
+  script: { effect: "unknown" },
+  noOp: { effect: "write", actualEffect: "none" },
+  noOpWithScript: { effect: "write", actualEffect: "unknown" },
+};
+
+it.each([
+  [[], {}, "idle", "idle"],
+  [["noOp"], {}, "idle", "idle"],
+  [["noOp"], { after: "DEL" }, "hit", "hit"],
+  [["noOp", "write"], {}, "hit", "hit"],
+  [["script"], {}, "moot", "hit"],
+  [["script", "noOp"], {}, "moot", "hit"],
+  [["noOpWithScript"], {}, "moot", "hit"],
+] as const)("a planned loss of %j with %j is %s, and in a replay %s", (lost, more, usual, inReplay) => {
+  const run = new SystemRun();
+  run.lab("lose-answers", { id: 1, times: 1, ...more });
+  for (const each of lost) run.local("A", "answer-lost", { loss: 1, request: "DEL", ...lostAnswers[each] });
+  expect([...impactsOf(run), ...impactsOf(run, { isReplay: true })]).toEqual([usual, inReplay]);
+  expect(misaimedFaults(faultsOf(run))).toEqual(
+    usual === "idle" && lost.length > 0 ? [expect.stringMatching(/DEL .* changed nothing.*"after"/)] : [],
+  );
+  // Another fault makes up for it only outside a replay.
+  run.lab("reset", { connections: 1 });
+  expect(misaimedFaults(faultsOf(run))).toEqual([]);
+  expect(misaimedFaults(faultsOf(run, { isReplay: true }), true)).toHaveLength(Number(inReplay === "idle"));
+});
 
 it("demands a hit of a step's fault, and not of a storm's beside it", () => {
   const run = new SystemRun();

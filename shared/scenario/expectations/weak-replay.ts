@@ -1,0 +1,34 @@
+/**
+ * Weak replays: the warnings of a replay that has passed, but may have missed its bug. Fixed code can give the same run,
+ * so the verdict stays.
+ */
+import { isRetry } from "../../checks/evidence/final-reads.ts";
+import { hasSucceeded, isWrite } from "../../checks/evidence/touches.ts";
+import { clientOf } from "../../kinds/dialects.ts";
+import { faultsIn } from "../../trace/faults/cases.ts";
+import type { RunRecord, RunVerdict } from "../run.types.ts";
+import type { Scenario } from "../schema.ts";
+import { historiesOf } from "../workload/history.ts";
+
+export function weakReplayWarnings(
+  { cluster }: Scenario,
+  record: RunRecord,
+  { verdict }: Pick<RunVerdict, "verdict">,
+): string[] {
+  if (!record.isReplay || verdict !== "holds") return [];
+  // Only the record knows which operations of a user's workload write.
+  const client = clientOf({ ...cluster, ...(record.workload && { workload: record.workload }) });
+  const writes = historiesOf(record, client)
+    .flatMap(([, history]) => history)
+    .filter((each) => isWrite(each) && !isRetry(each));
+  const losses = faultsIn(record).filter(({ kind }) => kind === "answers");
+  // A write that lost its answer was carried out, whatever its client was told.
+  const hasWritten = writes.some(hasSucceeded) || losses.some(({ impact }) => impact === "hit");
+  if (writes.length > 0 && !hasWritten)
+    return [
+      "None of the replayed writes succeeded, so this run may have missed the bug: run it several times, or hunt again.",
+    ];
+  return losses
+    .filter(({ impact, action }) => impact === "idle" && action === undefined)
+    .map(({ name }) => `The fault "${name}" hit no write, so this run may have missed the bug.`);
+}

@@ -1,0 +1,72 @@
+/** A kept replay of real servers, in a world that answers by a script: how long its loss waits, and its warnings. */
+import { expect, it } from "vitest";
+import { weakReplayWarnings } from "../../../../../shared/scenario/expectations/weak-replay.ts";
+import { failed, ok, ScriptedWorld } from "../../../scenario/scripted-world.ts";
+import { scenarioOf } from "./scenarios.ts";
+
+const load = (more = "") =>
+  `load: { workload: lin-kv, for: 200ms, replay: [{ id: 1, at: 100ms, client: 1, f: write, key: 1, value: 1 }${more}] }`;
+const usual = {
+  hits: [] as [at: number, effect: string][],
+  end: ", { at: 1s, do: { lose-answers: { share: 0 } } }",
+  wait: ", awaitLoss: 5s",
+  as: "reset",
+  later: "",
+  isPending: false,
+};
+
+it.each<[string, number, Partial<typeof usual>]>([
+  ["without awaitLoss", 1_000, { wait: "" }],
+  ["whose request comes at once", 1_000, { hits: [[100, "write"]] }],
+  ["whose request comes just in time", 1_890, { hits: [[990, "write"]] }],
+  ["whose request is late", 2_900, { hits: [[2_000, "write"]] }],
+  ["that only `until` ends", 2_900, { hits: [[2_000, "write"]], end: "" }],
+  ["whose request never comes", 6_000, { hits: [[100, "refused"]] }],
+  ["of a possible write", 1_000, { hits: [[100, "unknown"]] }],
+  [
+    "of a possible write before a late one",
+    2_900,
+    {
+      hits: [
+        [100, "unknown"],
+        [2_000, "write"],
+      ],
+      isPending: true,
+    },
+  ],
+  ["that has silenced a possible write", 1_000, { hits: [[100, "unknown"]], isPending: true, as: "timeout" }],
+  [
+    "that an operation follows",
+    1_000,
+    { hits: [[500, "write"]], later: ", { id: 2, at: 1020ms, client: 1, f: read, key: 1 }" },
+  ],
+])("a loss %s ends at %i ms", (_, endsAt, changes) => {
+  const { hits, end, wait, as, later, isPending } = { ...usual, ...changes };
+  const begin = `{ at: 0ms, do: { lose-answers: { times: 1, as: ${as} } } }`;
+  const world = new ScriptedWorld(
+    scenarioOf(`${load(later)}\nplanned: { faults: [${begin}${end}], until: 1s${wait} }`),
+  );
+  if (isPending) world.silent.add(1);
+  world.give({ kind: "tick" });
+  world.play(50);
+  world.event("lab", "lose-answers", {}, { detail: { id: 1 } });
+  for (const [at, effect] of hits) {
+    world.play(at);
+    world.event("A", "answer-lost", {}, { detail: { loss: 1, effect } });
+  }
+  world.play(10_000);
+  expect(world.lines.find((line) => line.includes(" act 2:"))).toMatch(new RegExp(`^${endsAt} `));
+});
+
+it.each([
+  [failed(true), [expect.stringContaining("None of the replayed writes succeeded")]],
+  [ok(), []],
+])("a pass warns if only the lab's retries have written: %#", (answer, warnings) => {
+  const scenario = scenarioOf(load());
+  const world = new ScriptedWorld(scenario);
+  world.answers.set(1, answer);
+  world.event("A", "role", { role: "master" });
+  world.play(60_000);
+  expect(world.run.calls.some(({ call }) => call.client.startsWith("retry"))).toBe(!answer.ok);
+  expect(weakReplayWarnings(scenario, world.run.record([]), { verdict: "holds" })).toEqual(warnings);
+});
