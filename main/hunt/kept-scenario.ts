@@ -5,9 +5,11 @@ import { z } from "zod";
 import { badInput } from "../../shared/contract/errors.ts";
 import { codePathsOf } from "../../shared/scenario/code-files.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
+import { lastLossOf } from "../../shared/scenario/run/awaited-loss.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { isMinimisedYaml, minimisedToYaml, scenarioToYaml } from "../../shared/scenario/write.ts";
 import { isAlgorithmFile } from "../../shared/text/code-file.ts";
+import { plural } from "../../shared/text/phrases.ts";
 import { readJsonFile } from "../files/json.ts";
 import { kindOfFolder } from "../files/mark.ts";
 import { shellWord } from "../files/path.ts";
@@ -17,16 +19,23 @@ import { runFiles } from "../scenario/run-file-names.ts";
 import { type RunFacts, RunFiles } from "../scenario/run-files.ts";
 import { codeFlag } from "./describe-gap.ts";
 import { violatedRunIn } from "./failed-run.ts";
+import { LedgerProblem, readLedger, type SmallestPlan } from "./ledger-file.ts";
+
+type FailureRate = Pick<SmallestPlan, "runs" | "failed">;
 
 export interface KeptScenario {
   readonly text: string;
   readonly scenario: Scenario;
   readonly run: RunFacts;
+  /** How often a hunt has seen this plan fail in new runs on real processes. Null if that was not measured. */
+  readonly rate: FailureRate | null;
   /** The full paths of all that it names. */
   readonly paths: readonly string[];
 }
 
 const nameMax = 100;
+/** Longer than the usual client timeouts. Only a run that misses its request waits so long. */
+const awaitLossMs = 10_000;
 
 const verdictSchema = z.object({
   results: z.array(
@@ -57,10 +66,13 @@ export function keptScenario(folder: string, file: string, algorithm: string | u
       `${played} was changed after the run, so it may not fail. Play it, and keep that run: lightcone ${commandFor(run)} ${shellWord(played)} --seed ${run.seed}${codeFlag(read.scenario)}`,
     );
   const { rarePaths = takesRarePaths(read.scenario), seed } = run;
+  const { planned } = read.scenario;
+  const rate = failureRateOf(folder, seed);
   const scenario: Scenario = {
     ...read.scenario,
-    ...titleOf(read.scenario, run, folder),
+    ...titleOf(read.scenario, run, folder, rate),
     seed,
+    ...(planned && lastLossOf(planned) && { planned: { awaitLoss: awaitLossMs, ...planned } }),
     ...(rarePaths !== takesRarePaths(read.scenario) && { rarePaths }),
     cluster: withAlgorithm(read.scenario.cluster, algorithm, folder),
   };
@@ -73,11 +85,42 @@ export function keptScenario(folder: string, file: string, algorithm: string | u
     scenario,
     text: (isMinimisedYaml(read.text) ? minimisedToYaml : scenarioToYaml)(scenario),
   };
-  return { text: withRelativePaths(located, dirname(file)), scenario, run, paths: fullPathsOf(located) };
+  return {
+    text: withRelativePaths(located, dirname(file)),
+    scenario,
+    run,
+    rate,
+    paths: fullPathsOf(located),
+  };
+}
+
+/** The ledger of the hunt around the run has it. A damaged ledger is no reason to refuse the run. */
+function failureRateOf(folder: string, seed: number): FailureRate | null {
+  try {
+    const smallest = readLedger(dirname(resolve(folder)))?.minimised.get(seed);
+    if (smallest?.folder !== resolve(folder) || !smallest.real?.runs) return null;
+    return { runs: smallest.real.runs, failed: smallest.real.failed };
+  } catch (error) {
+    if (error instanceof LedgerProblem) return null;
+    throw error;
+  }
+}
+
+export const describeRate = ({ runs, failed }: FailureRate): string =>
+  `failed in ${failed} of ${plural(runs, "new run")} of the hunt`;
+
+function rateSentence({ world }: RunFacts, rate: FailureRate | null): string {
+  if (rate === null) return world === "real" ? " Real runs differ, so it may not fail every time." : "";
+  return ` It ${describeRate(rate)}${rate.failed < rate.runs ? ", so it may miss the bug" : ""}.`;
 }
 
 /** What was found is left out, because it may have paths and ports of this machine. */
-function titleOf({ name }: Scenario, run: RunFacts, folder: string): { name: string; about: string } {
+function titleOf(
+  { name }: Scenario,
+  run: RunFacts,
+  folder: string,
+  rate: FailureRate | null,
+): { name: string; about: string } {
   const { results = [] } = readJsonFile(join(folder, runFiles.verdict), verdictSchema) ?? {};
   const result = results.find(({ verdict }) => verdict === "violated");
   const check = result?.refuted?.counterExample?.check;
@@ -85,7 +128,7 @@ function titleOf({ name }: Scenario, run: RunFacts, folder: string): { name: str
     check === undefined ? result && `the expectation that ${result.words}` : `the check "${check}"`;
   return {
     name: `${name}: ${check ?? `the failure of seed ${run.seed}`}`.slice(0, nameMax).toWellFormed(),
-    about: `A failure that is kept as a test${violated ? `: it violated ${violated}` : ""}. Play it with "lightcone ${commandFor(run)}".`,
+    about: `A failure that is kept as a test${violated ? `: it violated ${violated}` : ""}.${rateSentence(run, rate)} Play it with "lightcone ${commandFor(run)}".`,
   };
 }
 

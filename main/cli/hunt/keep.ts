@@ -4,15 +4,25 @@ import { dirname, join, relative, resolve, sep } from "node:path";
 import { Command } from "commander";
 import { badInput } from "../../../shared/contract/errors.ts";
 import { codeFilesOf } from "../../../shared/scenario/code-files.ts";
+import { isOnlyReal } from "../../../shared/scenario/only-real.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import { isWithin, shellWord } from "../../files/path.ts";
 import { codeFlag } from "../../hunt/describe-gap.ts";
 import { isHuntFolder } from "../../hunt/hunt-folder.ts";
-import { commandFor, isResult, type KeptScenario, keptScenario } from "../../hunt/kept-scenario.ts";
+import {
+  commandFor,
+  describeRate,
+  isResult,
+  type KeptScenario,
+  keptScenario,
+} from "../../hunt/kept-scenario.ts";
+import { runFolderName } from "../../hunt/ledger-file.ts";
 import { mergeLedgers } from "../../hunt/merge.ts";
 import { findLedgers } from "../../hunt/merged-folder.ts";
 import { print, printJson } from "../../terminal/print.ts";
 import { refusing } from "../refuse.ts";
+import { realBudget } from "./real.ts";
+import { flakyWarnings } from "./smallest.ts";
 
 interface KeepFlags {
   readonly algorithm?: string;
@@ -49,11 +59,14 @@ function keep(typed: string, file: string, flags: KeepFlags, version: string): v
     testLineOf(kept, file),
     warningsOf(kept, file, version),
   ];
-  if (flags.json) return printJson({ file, folder, run, test, warnings });
+  const [rate, improve] = [kept.rate, improveCommandOf(kept, folder)];
+  if (flags.json) return printJson({ file, folder, run, test, warnings, rate, improve });
   print(
-    `Wrote ${file}, from ${folder}. Commit it.`,
+    `Wrote ${file}, from ${folder}.${improve === null ? " Commit it." : ""}`,
     ...kept.paths.map((path) => `uses:     ${relative(".", path)}`),
+    ...(rate === null ? [] : [`rate:     ${describeRate(rate)}`]),
     ...warnings.map((text) => `warning:  ${text}`),
+    ...(improve === null ? [] : [`improve:  ${improve}`]),
     `run:      ${run}`,
     `test:     ${test}`,
   );
@@ -88,6 +101,15 @@ function writeNew(file: string, text: string): void {
 const runCommandOf = ({ run, scenario }: KeptScenario, file: string): string =>
   `lightcone ${commandFor(run)} ${shellWord(file)}${codeFlag(scenario)}`;
 
+/** The hunt that looks for a plan which fails every time, and measures it. Null if there is no need. */
+function improveCommandOf({ run, scenario, rate }: KeptScenario, folder: string): string | null {
+  if (!isOnlyReal(scenario.cluster) || (rate !== null && rate.failed === rate.runs)) return null;
+  if (rate === null) return `lightcone hunt ${shellWord(folder)}${codeFlag(scenario)}`;
+  // The first run still has the operations and faults that the smallest plan has dropped.
+  const first = join(folder, "..", runFolderName(run.seed));
+  return `lightcone hunt ${shellWord(existsSync(first) ? first : folder)} --budget ${2 * realBudget}${codeFlag(scenario)}`;
+}
+
 /** For a test that imports from `lightcone/test`, and is run in this folder. */
 function testLineOf({ run, scenario }: KeptScenario, file: string): string {
   const options = [
@@ -98,9 +120,13 @@ function testLineOf({ run, scenario }: KeptScenario, file: string): string {
   return `await verifyScenario(${path}${options.length > 0 ? `, { ${options.join(", ")} }` : ""});`;
 }
 
-function warningsOf({ run, scenario, paths }: KeptScenario, file: string, version: string): string[] {
+function warningsOf({ run, scenario, paths, rate }: KeptScenario, file: string, version: string): string[] {
   const project = projectOf(dirname(resolve(file)));
   return [
+    ...flakyWarnings(rate ?? undefined),
+    rate === null &&
+      isOnlyReal(scenario.cluster) &&
+      "How often this plan fails was not measured, so as a test it may miss the bug.",
     ...paths
       .filter((path) => !isWithin(project, path))
       .map((path) => `${path} is outside ${project}, so a copy of that folder does not test its own.`),

@@ -64,7 +64,21 @@ it("a failed run names the hunt that shrinks it to a few operations, which are k
   expect(read("all/merged/seed-1-smallest/scenario.yaml")).toContain('"../../../set.mjs"');
   cpSync(join(cwd, smallest), join(cwd, "moved.yaml"));
   expect(quickly("run moved.yaml").stderr).toMatch(/was moved away .* uses .*set\.mjs[^]*add --allow-code/);
-  expect(quickly(/^keep: +lightcone (.*)/m.exec(stdout)![1]!).status).toBe(0);
+  expect(quickly(/^keep: +lightcone (.*)/m.exec(stdout)![1]!)).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/Commit it[^]*rate: +failed in 1 of 1 new run/),
+  });
+  expect(quickly("keep hunt-run-a-1/seed-1 first.yaml").stdout).toMatch(
+    /warning: .* not measured.*\nimprove: /,
+  );
+  const ledger = "hunt-run-a-1/ledger.jsonl";
+  writeFileSync(join(cwd, ledger), read(ledger).replace('"runs":1,"failed":1', '"runs":5,"failed":2'));
+  expect(JSON.parse(quickly("keep hunt-run-a-1 flaky.yaml --json").stdout)).toMatchObject({
+    rate: { runs: 5, failed: 2 },
+    warnings: expect.arrayContaining([expect.stringContaining("only 2 of 5")]),
+    improve: `lightcone hunt ${join("hunt-run-a-1", "seed-1")} --budget 40 --allow-code`,
+  });
+  expect(parseScenario(read("flaky.yaml"), "flaky.yaml").about).toContain("failed in 2 of 5 new runs");
 
   const copy = folderWith("");
   for (const file of ["set.mjs", "a-seed-1.yaml"]) cpSync(join(cwd, file), join(copy.cwd, file));
