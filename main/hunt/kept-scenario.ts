@@ -5,7 +5,7 @@ import { z } from "zod";
 import { badInput } from "../../shared/contract/errors.ts";
 import { codePathsOf } from "../../shared/scenario/code-files.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
-import { lastLossOf } from "../../shared/scenario/run/awaited-loss.ts";
+import { dialectOf } from "../../shared/kinds/dialects.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { isMinimisedYaml, minimisedToYaml, scenarioToYaml } from "../../shared/scenario/write.ts";
 import { isAlgorithmFile } from "../../shared/text/code-file.ts";
@@ -34,8 +34,6 @@ export interface KeptScenario {
 }
 
 const nameMax = 100;
-/** Longer than the usual client timeouts. Only a run that misses its request waits so long. */
-const awaitLossMs = 10_000;
 
 const verdictSchema = z.object({
   results: z.array(
@@ -66,13 +64,13 @@ export function keptScenario(folder: string, file: string, algorithm: string | u
       `${played} was changed after the run, so it may not fail. Play it, and keep that run: lightcone ${commandFor(run)} ${shellWord(played)} --seed ${run.seed}${codeFlag(read.scenario)}`,
     );
   const { rarePaths = takesRarePaths(read.scenario), seed } = run;
-  const { planned } = read.scenario;
+  const { planned, cluster } = read.scenario;
   const rate = failureRateOf(folder, seed);
   const scenario: Scenario = {
     ...read.scenario,
     ...titleOf(read.scenario, run, folder, rate),
     seed,
-    ...(planned && lastLossOf(planned) && { planned: { awaitLoss: awaitLossMs, ...planned } }),
+    ...(planned && { planned: dialectOf(cluster).keptPlan?.(planned) ?? planned }),
     ...(rarePaths !== takesRarePaths(read.scenario) && { rarePaths }),
     cluster: withAlgorithm(read.scenario.cluster, algorithm, folder),
   };

@@ -12,6 +12,7 @@ import type { Detail, RecordedEvent } from "../events/event.ts";
 import type { Judges, Judging } from "./expectations/subject.ts";
 import type { Names } from "./parse/names.ts";
 import type { StormMaker } from "./plan/fault.ts";
+import type { AwaitedFault, RunActivity } from "./run/awaited-fault.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "./run.types.ts";
 import type { KindWatch } from "./run/kind-watch.ts";
 import type { Action, Expectation, ExpectationName, Plan, Scenario, ScenarioSource } from "./schema.ts";
@@ -41,6 +42,9 @@ export interface Dialect extends Judging {
   /** Replaces the whole plan of a storm. */
   faults?(scenario: Scenario, draw: Draw): Plan["faults"];
   watch?(cluster: Cluster): KindWatch;
+  awaitedFault?(scenario: Scenario, run: RunActivity): AwaitedFault | undefined;
+  /** The plan of a failed run, as it is kept for a test. */
+  keptPlan?(plan: Plan): Plan;
   /** The time after each step that does not set one, and after the last. By default, none. */
   stepGapMs?(scenario: Scenario): TimeMs;
 

@@ -17,7 +17,7 @@ import { planOf, seedsOf } from "./plan.ts";
 import type { CallRecord, EndingRecord, NodeView, RunInput, RunOutput, RunRecord } from "./run.types.ts";
 import { isTracedLikeSession } from "./saved.ts";
 import { Acts } from "./run/acts.ts";
-import { AwaitedLoss } from "./run/awaited-loss.ts";
+import type { AwaitedFault } from "./run/awaited-fault.ts";
 import { ClusterWatch } from "./run/cluster.ts";
 import type { KindWatch } from "./run/kind-watch.ts";
 import { Planned } from "./run/planned.ts";
@@ -43,7 +43,7 @@ export class ScenarioRun {
   readonly #acts: Acts;
   readonly #steps: Steps;
   readonly #planned: Planned;
-  readonly #awaited: AwaitedLoss | undefined;
+  readonly #awaited: AwaitedFault | undefined;
   readonly #load: FreeLoad | ReplayedLoad | undefined;
   readonly #ending: Ending;
   /** False when most expectations judge the run as it was before its ending. */
@@ -96,7 +96,7 @@ export class ScenarioRun {
     const Load = scenario.load?.replay ? ReplayedLoad : FreeLoad;
     this.#load = realTime && scenario.load && new Load(scenario, seedsOf(seed).loadSeed, client, this.#acts);
     const calm = realTime ? 0 : (scenario.calm ?? 0);
-    this.#awaited = AwaitedLoss.of(scenario, this.#acts);
+    this.#awaited = dialect.awaitedFault?.(scenario, this.#acts);
     this.#planned = new Planned({ ...parts, plan: planOf(scenario, seed), calm, awaited: this.#awaited });
     this.#ending = new Ending({ ...parts, scenario, client, dialect });
     this.#showsEnding = realTime?.showsEnding ?? false;

@@ -160,7 +160,7 @@ const plannedSchema = z.strictObject({
   awaitLoss: duration
     .optional()
     .describe(
-      "If the last `lose-answers` has lost no answer by its end, it waits up to this long for its request.",
+      "Real servers: if the last loss of answers has hit nothing by its end, it waits up to this long for its request.",
     ),
 });
 export type Plan = z.infer<typeof plannedSchema>;

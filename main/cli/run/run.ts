@@ -3,7 +3,6 @@ import { join } from "node:path";
 import { Command } from "commander";
 import { idleFaultWarnings } from "../../../shared/scenario/expectations/idle-faults.ts";
 import { lateHealWarnings } from "../../../shared/scenario/expectations/late-heals.ts";
-import { weakReplayWarnings } from "../../../shared/scenario/expectations/weak-replay.ts";
 import { aboutSeeds } from "../../../shared/report/run.ts";
 import { failureNotesOf } from "../../hunt/failed-run.ts";
 import { playingOf } from "../../kinds/playing.ts";
@@ -109,7 +108,6 @@ export async function playOnProcesses(
   const warnings = [
     ...(kind.hasActions ? [] : idleFaultWarnings(result.record, result.verdict)),
     ...lateHealWarnings(scenario, result.record, result.verdict),
-    ...weakReplayWarnings(scenario, result.record, result.verdict),
     ...ofKind,
   ];
   const again = { command: againCommand("run", named, seed), caveat: aboutSeeds };

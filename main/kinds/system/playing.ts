@@ -6,6 +6,7 @@ import {
 } from "../../../shared/kinds/system/scenario/fault-figures.ts";
 import { backgroundLosses, lossesBeyondTimes } from "../../../shared/kinds/system/scenario/stray-losses.ts";
 import { quietKills, serialWrites } from "../../../shared/kinds/system/scenario/weak-load.ts";
+import { weakReplayWarnings } from "../../../shared/kinds/system/scenario/weak-replay.ts";
 import { historiesOf } from "../../../shared/scenario/workload/history.ts";
 import { systemClient } from "../../../shared/kinds/system/scenario/client.ts";
 import { faultsIn } from "../../../shared/trace/faults/cases.ts";
@@ -30,6 +31,7 @@ export const systemPlaying: KindPlaying = {
       warnings: [
         ...(isStormEmpty ? ["No fault took place: give the storm more time."] : []),
         ...(holds ? backgroundLosses(record, faults) : lossesBeyondTimes(faults)),
+        ...weakReplayWarnings(record, verdict),
         ...spared,
         ...(hasLoadedApplication ? [...quietKills(record), ...serialWrites(history)] : []),
         ...warnings,

@@ -11,7 +11,7 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Action, Plan } from "../schema.ts";
 import { describeAction } from "../describe.ts";
 import type { Acts } from "./acts.ts";
-import type { AwaitedLoss } from "./awaited-loss.ts";
+import type { AwaitedFault } from "./awaited-fault.ts";
 import type { ClusterWatch } from "./cluster.ts";
 import type { Timers } from "./timers.ts";
 
@@ -21,7 +21,7 @@ export interface PlannedOptions {
   readonly acts: Acts;
   readonly cluster: ClusterWatch;
   readonly timers: Timers;
-  readonly awaited?: AwaitedLoss | undefined;
+  readonly awaited?: AwaitedFault | undefined;
   /** Called when the calm is over. */
   readonly over?: () => void;
 }
@@ -71,7 +71,7 @@ export class Planned {
     const { until } = plan;
     const endStorm = () => {
       this.#phase = "ending";
-      if (awaited && awaited.planned.end === undefined) this.#endLoss(awaited);
+      if (awaited && awaited.planned.end === undefined) this.#endAwaited(awaited);
       else this.#goOn();
     };
     // The timer is set a second time when it fires, so that it comes after everything else that ends at the same
@@ -87,13 +87,13 @@ export class Planned {
         return;
       }
       this.#fault += 1;
-      if (next === awaited?.planned.end) this.#endLoss(awaited);
+      if (next === awaited?.planned.end) this.#endAwaited(awaited);
       else this.#perform(next.do);
     }
   }
 
   /** Other faults keep their times meanwhile, but the calm waits. */
-  #endLoss(awaited: AwaitedLoss): void {
+  #endAwaited(awaited: AwaitedFault): void {
     this.#open += 1;
     awaited.whenOver(() => {
       this.#open -= 1;

@@ -8,6 +8,7 @@ import { startOf } from "../../../trace/faults/cases.ts";
 import type { Expectation, Scenario, ScenarioSource } from "../../../scenario/schema.ts";
 import { fatalIn, isMisbehaviour } from "../../../trace/misbehaviour.ts";
 import { clientNodesOf, systemNodes } from "../traits.ts";
+import { AwaitedLoss, withAwaitedLoss } from "./awaited-loss.ts";
 import { crashIn } from "./crash.ts";
 import { failingWrites, refusedWrites, unrecoveredNodes } from "./availability.ts";
 import { unusedParts } from "./unused-parts.ts";
@@ -92,6 +93,8 @@ export const systemDialect: Dialect = {
   withDefaults: withSystemDefaults,
   problems: systemProblems,
   watch: (cluster) => new SystemWatch(cluster),
+  awaitedFault: (scenario, run) => AwaitedLoss.of(scenario, run),
+  keptPlan: withAwaitedLoss,
   storm: systemStorm,
   client: systemClient,
   operationOf,

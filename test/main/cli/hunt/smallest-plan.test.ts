@@ -69,7 +69,7 @@ it("a failed run names the hunt that shrinks it to a few operations, which are k
     stdout: expect.stringMatching(/Commit it[^]*rate: +failed in 1 of 1 new run/),
   });
   expect(quickly("keep hunt-run-a-1/seed-1 first.yaml").stdout).toMatch(
-    /warning: .* not measured.*\nimprove: /,
+    /warning: .* not measured[^]*\nimprove: /,
   );
   const ledger = "hunt-run-a-1/ledger.jsonl";
   writeFileSync(join(cwd, ledger), read(ledger).replace('"runs":1,"failed":1', '"runs":5,"failed":2'));

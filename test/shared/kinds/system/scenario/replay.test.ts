@@ -1,6 +1,6 @@
 /** A kept replay of real servers, in a world that answers by a script: how long its loss waits, and its warnings. */
 import { expect, it } from "vitest";
-import { weakReplayWarnings } from "../../../../../shared/scenario/expectations/weak-replay.ts";
+import { weakReplayWarnings } from "../../../../../shared/kinds/system/scenario/weak-replay.ts";
 import { failed, ok, ScriptedWorld } from "../../../scenario/scripted-world.ts";
 import { scenarioOf } from "./scenarios.ts";
 
@@ -68,5 +68,5 @@ it.each([
   world.event("A", "role", { role: "master" });
   world.play(60_000);
   expect(world.run.calls.some(({ call }) => call.client.startsWith("retry"))).toBe(!answer.ok);
-  expect(weakReplayWarnings(scenario, world.run.record([]), { verdict: "holds" })).toEqual(warnings);
+  expect(weakReplayWarnings(world.run.record([]), { verdict: "holds" })).toEqual(warnings);
 });

@@ -5,14 +5,14 @@
  * The end cannot simply be left out. It resets the connections that the loss has silenced, and a bug may need that reset
  * or the silence before it. Only the last loss waits, because an earlier one would take the answers of the next.
  */
-import type { RecordedEvent } from "../../events/event.ts";
-import { detailOf, isLab } from "../../events/typed.ts";
-import type { AnswerLoss } from "../../faults/connections.ts";
-import type { TimeMs } from "../../ids.ts";
-import { isOfPossibleWrite, usesUpTimes } from "../../trace/faults/cases.ts";
-import { isLostAnswer } from "../../trace/faults/hits.ts";
-import type { Plan, Scenario } from "../schema.ts";
-import type { Acts } from "./acts.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
+import { detailOf, isLab } from "../../../events/typed.ts";
+import type { AnswerLoss } from "../../../faults/connections.ts";
+import type { TimeMs } from "../../../ids.ts";
+import { isOfPossibleWrite, usesUpTimes } from "../../../trace/faults/cases.ts";
+import { isLostAnswer } from "../../../trace/faults/hits.ts";
+import type { Plan, Scenario } from "../../../scenario/schema.ts";
+import type { AwaitedFault, RunActivity } from "../../../scenario/run/awaited-fault.ts";
 
 type Entry = Plan["faults"][number];
 
@@ -25,9 +25,11 @@ interface PlannedLoss {
 }
 
 const pollEveryMs = 50;
+/** Longer than the usual client timeouts. Only a run that misses its request waits so long. */
+const keptWaitMs = 10_000;
 
 /** Undefined unless the plan has a loss of answers, and ends its last one. */
-export function lastLossOf({ faults, until }: Plan): PlannedLoss | undefined {
+function lastLossOf({ faults, until }: Plan): PlannedLoss | undefined {
   const all = faults
     .toSorted((a, b) => a.at - b.at)
     .flatMap((entry) => (entry.do.name === "lose-answers" ? { entry, loss: entry.do.value } : []));
@@ -37,9 +39,12 @@ export function lastLossOf({ faults, until }: Plan): PlannedLoss | undefined {
   return begin && to !== undefined ? { loss: begin.loss, from: begin.entry.at, to, end } : undefined;
 }
 
-export class AwaitedLoss {
+export const withAwaitedLoss = (plan: Plan): Plan =>
+  lastLossOf(plan) ? { awaitLoss: keptWaitMs, ...plan } : plan;
+
+export class AwaitedLoss implements AwaitedFault {
   readonly planned: PlannedLoss;
-  readonly #acts: Acts;
+  readonly #run: RunActivity;
   readonly #waitMs: TimeMs;
   /** How long the plan lets the loss last after its last operation has begun. */
   readonly #restMs: TimeMs;
@@ -50,17 +55,22 @@ export class AwaitedLoss {
   /** False while it has hit only possible writes. */
   #isCertain = false;
 
-  static of({ planned, load }: Scenario, acts: Acts): AwaitedLoss | undefined {
+  static of({ planned, load }: Scenario, run: RunActivity): AwaitedLoss | undefined {
     if (!planned?.awaitLoss) return undefined;
     const last = lastLossOf(planned);
     const times = load?.replay?.map(({ at }) => at) ?? [load?.for ?? 0];
-    return last && new AwaitedLoss(last, planned.awaitLoss, times, acts);
+    return last && new AwaitedLoss(last, planned.awaitLoss, times, run);
   }
 
-  private constructor(planned: PlannedLoss, waitMs: TimeMs, operationTimes: readonly TimeMs[], acts: Acts) {
+  private constructor(
+    planned: PlannedLoss,
+    waitMs: TimeMs,
+    operationTimes: readonly TimeMs[],
+    run: RunActivity,
+  ) {
     const { from, to } = planned;
     this.planned = planned;
-    this.#acts = acts;
+    this.#run = run;
     this.#waitMs = waitMs;
     this.#restMs = to - Math.max(from, ...operationTimes.filter((at) => at < to));
     this.#isFollowed = operationTimes.some((at) => at >= to);
@@ -72,12 +82,11 @@ export class AwaitedLoss {
     if (this.#isCertain || !isLostAnswer(event) || detailOf(event, "answer-lost").loss !== this.#id) return;
     this.#isCertain = usesUpTimes(event, this.planned.loss.after);
     const isFirst = this.#hitAt === undefined && isOfPossibleWrite(event);
-    if (this.#isCertain || isFirst) this.#hitAt = this.#acts.timers.now;
+    if (this.#isCertain || isFirst) this.#hitAt = this.#run.timers.now;
   }
 
-  /** Call it at the planned end. It calls `end` as soon as the loss may end. */
   whenOver(end: () => void): void {
-    const { timers } = this.#acts;
+    const { timers } = this.#run;
     if (timers.now >= this.#endsAt) end();
     else timers.set(Math.min(this.#endsAt, timers.now + pollEveryMs), () => this.whenOver(end));
   }
@@ -86,7 +95,7 @@ export class AwaitedLoss {
     const { loss, to } = this.planned;
     // An operation may go on from a possible write to the write that matters, unless it hangs on a silent connection.
     const mayHitAgain =
-      !this.#isCertain && loss.times !== undefined && loss.as !== "timeout" && this.#acts.calls.underWay > 0;
+      !this.#isCertain && loss.times !== undefined && loss.as !== "timeout" && this.#run.calls.underWay > 0;
     if (this.#hitAt === undefined || mayHitAgain) return to + this.#waitMs;
     return this.#isFollowed && this.#hitAt <= to ? to : this.#hitAt + this.#restMs;
   }

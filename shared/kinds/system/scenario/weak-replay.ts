@@ -2,23 +2,16 @@
  * Weak replays: the warnings of a replay that has passed, but may have missed its bug. Fixed code can give the same run,
  * so the verdict stays.
  */
-import { isRetry } from "../../checks/evidence/final-reads.ts";
-import { hasSucceeded, isWrite } from "../../checks/evidence/touches.ts";
-import { clientOf } from "../../kinds/dialects.ts";
-import { faultsIn } from "../../trace/faults/cases.ts";
-import type { RunRecord, RunVerdict } from "../run.types.ts";
-import type { Scenario } from "../schema.ts";
-import { historiesOf } from "../workload/history.ts";
+import { isRetry } from "../../../checks/evidence/final-reads.ts";
+import { hasSucceeded, isWrite } from "../../../checks/evidence/touches.ts";
+import { faultsIn } from "../../../trace/faults/cases.ts";
+import type { RunRecord, RunVerdict } from "../../../scenario/run.types.ts";
+import { historiesOf } from "../../../scenario/workload/history.ts";
+import { systemClient } from "./client.ts";
 
-export function weakReplayWarnings(
-  { cluster }: Scenario,
-  record: RunRecord,
-  { verdict }: Pick<RunVerdict, "verdict">,
-): string[] {
+export function weakReplayWarnings(record: RunRecord, { verdict }: Pick<RunVerdict, "verdict">): string[] {
   if (!record.isReplay || verdict !== "holds") return [];
-  // Only the record knows which operations of a user's workload write.
-  const client = clientOf({ ...cluster, ...(record.workload && { workload: record.workload }) });
-  const writes = historiesOf(record, client)
+  const writes = historiesOf(record, systemClient(record))
     .flatMap(([, history]) => history)
     .filter((each) => isWrite(each) && !isRetry(each));
   const losses = faultsIn(record).filter(({ kind }) => kind === "answers");
