@@ -4,7 +4,7 @@ import { useState } from "react";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import { capitalised } from "../../shared/text/phrases.ts";
 import type { Decision } from "../../shared/trace/decisions/decision.ts";
-import { decisionsAt } from "../../shared/trace/decisions/decisions.ts";
+import { byWeight, decisionsAt } from "../../shared/trace/decisions/decisions.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { laneName } from "../../shared/trace/imported/sketched.ts";
 import { showDecision, useStepDecisions } from "../base/step-decisions.ts";
@@ -95,14 +95,15 @@ export function EventDecision(props: {
   readonly said: string;
 }) {
   const { eventLog, event, said } = props;
-  const [place, setPlace] = useState(0);
+  const [chosen, setChosen] = useState<number | null>(null);
   const all = decisionsAt(eventLog, event).filter(
     ({ reason, compared }) => compared !== undefined || !said.includes(reason),
   );
   if (all.length === 0) return null;
+  const place = Math.min(chosen ?? all.indexOf(byWeight(all)[0]!), all.length - 1);
   return (
     <section aria-label="Decision of this step">
-      <DecisionView all={all} place={Math.min(place, all.length - 1)} onTurn={setPlace} said={said} />
+      <DecisionView all={all} place={place} onTurn={setChosen} said={said} />
     </section>
   );
 }

@@ -41,6 +41,8 @@ export interface Need {
   readonly sentence: string;
   /** Among these events are the sends of all messages whose delivery may bring it nearer to its answer. */
   readonly helpful: readonly RecordedEvent[];
+  /** Neither a message nor time helps. The words name the command that the user must give. */
+  readonly needsCommand?: boolean;
 }
 
 export interface TraceReader {
@@ -75,7 +77,7 @@ export interface TraceReader {
   lossReason(lost: RecordedEvent): string;
   /** The messages with which a node refuses a request, each with the reason as a clause. */
   readonly refusals: ReadonlyMap<string, string>;
-  /** What a node decided in one step (./steps.ts), the weightiest first. Empty where the recording does not prove one. */
+  /** What a node decided in one step (./steps.ts), in the protocol's order. Empty where the recording does not prove one. */
   decisionsIn(eventLog: EventLog, step: readonly RecordedEvent[]): readonly Decision[];
   /**
    * What the receiver of a message will compare. Empty when there is nothing, or the recording does not tell it. The numbers

@@ -5,10 +5,10 @@ import { beginningOf, type DemonstrationStep } from "../demonstration/steps.ts";
 import { type EventLog, lowerBound, timeOrder } from "../event-log.ts";
 import { stepOf } from "../steps.ts";
 import type { Decision } from "./decision.ts";
-import { decisionsAt, describeDecision } from "./decisions.ts";
+import { byWeight, decisionsAt, describeDecision } from "./decisions.ts";
 
 export interface ChoiceDecisions {
-  /** In the order of the nodes' steps. */
+  /** In the order of the nodes' steps, and within a step in the protocol's order. */
   readonly all: readonly Decision[];
   /** The one that stands for the choice. Null when there is none. */
   readonly main: Decision | null;
@@ -33,7 +33,7 @@ function decisionsAmong(eventLog: EventLog, events: readonly RecordedEvent[]): C
   const all = steps.flat();
   const isOneNode = all.every(({ event }) => event.node === all[0]!.event.node);
   const ending = steps.findLast((decisions) => decisions.some(({ ends }) => ends !== undefined));
-  return { all, main: (ending ?? steps.at(isOneNode ? 0 : -1))?.[0] ?? null };
+  return { all, main: byWeight(ending ?? steps.at(isOneNode ? 0 : -1) ?? [])[0] ?? null };
 }
 
 /** When the mode ends, the waiting messages arrive. That is not a part of the step before. */

@@ -40,5 +40,7 @@ export interface Decision {
   readonly signature: string;
   /** Whether it ends a request, with a quorum that is reached or missed or with a commit, or ends an election. */
   readonly ends?: "request" | "election";
+  /** The decision with the highest weight stands for its step. Absent means 0. */
+  readonly weight?: number;
   readonly compared?: Compared;
 }

@@ -3,7 +3,7 @@ import type { RecordedEvent } from "../../../shared/events/event.ts";
 import type { WhatIfDeck } from "../../../shared/pictures/slides/what-if/deck.ts";
 import { playingControl } from "../../../shared/pictures/slides/what-if/runs.ts";
 import type { Decision } from "../../../shared/trace/decisions/decision.ts";
-import { decisionsAt } from "../../../shared/trace/decisions/decisions.ts";
+import { byWeight, decisionsAt } from "../../../shared/trace/decisions/decisions.ts";
 import { EventLog, timeOrder } from "../../../shared/trace/event-log.ts";
 import { stepOf } from "../../../shared/trace/steps.ts";
 import { oncePer } from "../../../shared/memoise.ts";
@@ -16,7 +16,7 @@ const decisionsIn = oncePer((eventLog: EventLog): Decision[] =>
   eventLog.lanes
     .flatMap((node) => eventLog.lane(node))
     .filter((event) => event.type !== "lost" && stepOf(eventLog, event)[0] === event)
-    .flatMap((event) => decisionsAt(eventLog, event)),
+    .flatMap((event) => byWeight(decisionsAt(eventLog, event))),
 );
 
 const has = (eventLog: EventLog, { signature }: Decision): boolean =>

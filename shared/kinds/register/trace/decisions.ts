@@ -124,14 +124,18 @@ function wordingOf(decided: Decided, { op }: RecordedEvent): Wording {
 
 /** What the coordinator decides about a request weighs more than what it does with its own copy. */
 export function registerDecisionsIn(step: readonly RecordedEvent[]): Decision[] {
-  return step
-    .flatMap((event): Decision | [] => {
-      const recorded = event.detail?.["decided"];
-      const decided = recorded === undefined ? undefined : decidedField.read(recorded);
-      if (decided === undefined) return [];
-      const wording = wordingOf(decided, event);
-      const signature = [event.node, event.key, wording.action, wording.reason].join("|");
-      return { ...wording, kind: decided.kind, event, signature };
-    })
-    .sort((a, b) => Number(a.kind === "value-kept") - Number(b.kind === "value-kept"));
+  return step.flatMap((event): Decision | [] => {
+    const recorded = event.detail?.["decided"];
+    const decided = recorded === undefined ? undefined : decidedField.read(recorded);
+    if (decided === undefined) return [];
+    const wording = wordingOf(decided, event);
+    const signature = [event.node, event.key, wording.action, wording.reason].join("|");
+    return {
+      ...wording,
+      kind: decided.kind,
+      event,
+      signature,
+      weight: decided.kind === "value-kept" ? -1 : 0,
+    };
+  });
 }

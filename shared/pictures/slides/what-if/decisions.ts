@@ -2,7 +2,7 @@
 import type { RecordedEvent } from "../../../events/event.ts";
 import { messageStyleOf } from "../../../kinds/messages.ts";
 import type { Decision } from "../../../trace/decisions/decision.ts";
-import { decisionsAt } from "../../../trace/decisions/decisions.ts";
+import { byWeight, decisionsAt } from "../../../trace/decisions/decisions.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import type { Causality } from "../../../trace/order/causality.ts";
 import { stepOf } from "../../../trace/steps.ts";
@@ -23,7 +23,7 @@ export function* decisionsOf(eventLog: EventLog): Work<readonly Decision[]> {
     if (index % eventsAtOnce === 0) yield 0;
     if (seen.has(event) || event.type === "lost" || !eventLog.lanes.includes(event.node)) continue;
     for (const part of stepOf(eventLog, event)) seen.add(part);
-    decisions.push(...decisionsAt(eventLog, event));
+    decisions.push(...byWeight(decisionsAt(eventLog, event)));
   }
   return decisions;
 }

@@ -1,7 +1,7 @@
 /** The decisions of a step about eventual keys and broadcasts. */
 import type { RecordedEvent } from "../../../../events/event.ts";
 import type { Decision } from "../../../../trace/decisions/decision.ts";
-import type { EventLog } from "../../../../trace/event-log.ts";
+import { type EventLog, programOrder } from "../../../../trace/event-log.ts";
 import { broadcastDecisions } from "./broadcasts.ts";
 import { quorumDecisions } from "./quorums.ts";
 import { versionDecisions } from "./versions.ts";
@@ -26,5 +26,6 @@ export function eventualDecisions(eventLog: EventLog, step: readonly RecordedEve
   if (events.length === 0) return [];
   return [versionDecisions, quorumDecisions, writeDecisions, broadcastDecisions]
     .flatMap((decisionsOf) => decisionsOf(eventLog, events))
-    .sort((a, b) => rankOf(a) - rankOf(b) || a.event.id - b.event.id);
+    .map((decision) => ({ ...decision, weight: -rankOf(decision) }))
+    .sort((a, b) => programOrder(a.event, b.event));
 }

@@ -49,6 +49,12 @@ const kindsByWeight: readonly Decided["kind"][] = [
   "stale-answer",
 ];
 
+/** Undefined where the event has no decision, or lacks some of its values. */
+export function decidedIn(event: RecordedEvent): Decided | undefined {
+  const recorded = event.detail?.["decided"];
+  return recorded === undefined ? undefined : decidedField.read(recorded);
+}
+
 function wordingOf(decided: Decided, event: RecordedEvent): Wording {
   const { node } = event;
   switch (decided.kind) {
@@ -102,16 +108,22 @@ function decisionOf(decided: Decided, event: RecordedEvent): Decision {
   // The words about a vote or an entry do not always have its term.
   const term = "entries" in decided ? decided.entries.term : "asking" in decided ? decided.asking.term : "";
   const key = event.name === "reply" ? event.key : "";
-  return { ...wording, event, action, signature: [event.node, action, wording.reason, term, key].join("|") };
+  const signature = [event.node, action, wording.reason, term, key].join("|");
+  const weight = kindsByWeight.length - kindsByWeight.indexOf(decided.kind);
+  return { ...wording, event, action, signature, weight };
 }
 
+/** A member checks its quorum and the sender's term before it looks at the content of a message. */
+const precedesContent = (decided: Decided): boolean =>
+  decided.kind === "retreat" && ["no-quorum", "later-term", "leader"].includes(decided.cause);
+
+/** The order of the events is not enough: a vote or a refusal is recorded on the "receive" that begins the step. */
 export function raftDecisionsIn(step: readonly RecordedEvent[]): Decision[] {
-  return step
-    .flatMap((event) => {
-      const recorded = event.detail?.["decided"];
-      const decided = recorded === undefined ? undefined : decidedField.read(recorded);
-      return decided === undefined ? [] : { decided, event };
-    })
-    .sort((a, b) => kindsByWeight.indexOf(a.decided.kind) - kindsByWeight.indexOf(b.decided.kind))
-    .map(({ decided, event }) => decisionOf(decided, event));
+  const all = step.flatMap((event) => {
+    const decided = decidedIn(event);
+    return decided === undefined ? [] : { decided, event };
+  });
+  if (all[0]?.event.type === "receive")
+    all.sort((a, b) => Number(precedesContent(b.decided)) - Number(precedesContent(a.decided)));
+  return all.map(({ decided, event }) => decisionOf(decided, event));
 }
