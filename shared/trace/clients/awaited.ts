@@ -35,7 +35,8 @@ export function awaitedBy(eventLog: EventLog, began: RecordedEvent, until: TimeM
         : stopsLink(band, `${node}>${peer}`, at),
     );
   const waiting = need.helpful.filter((send) => isOutstanding(eventLog, send, now));
-  if (!waiting.every(isBlocked)) return { label: need.label, sentences: need.sentence, waiting };
+  if (need.needsCommand === true || !waiting.every(isBlocked))
+    return { label: need.label, sentences: need.sentence, waiting };
   return waiting.length === 0
     ? {
         label: `${need.label}; time must pass`,

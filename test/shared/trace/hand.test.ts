@@ -18,7 +18,9 @@ const strong = { key, consistency: "strong" } as const;
 
 async function byHand(cluster: CommandParams<"cluster.new"> = { nodes: 3 }, isStrong = false) {
   const lab = new DrivenLab();
-  const quiet = cluster.kind === undefined && { replication: { antiEntropyInterval: 0 } };
+  const quiet = cluster.kind === undefined && {
+    replication: { ...cluster.replication, antiEntropyInterval: 0 },
+  };
   await lab.call("cluster.new", { ...cluster, ...quiet });
   await lab.call("data.put", { node: "node-1", key, value: "bread", ...(isStrong && strong) });
   await lab.pass(500);
@@ -206,6 +208,24 @@ it("a strong request names its stage, and election timers stand", async () => {
   await act("hand.passTime", { ms: 50 });
   expect(leftMs()).toBeGreaterThan(0);
   expect(before - leftMs()).toBeCloseTo(50);
+});
+
+it("with manual elections, a request asks for another election when the candidate is beaten", async () => {
+  const raft = { elections: "manual", preVote: false } as const;
+  const { act, choose, bar, log, why } = await byHand({ nodes: 3, replication: { raft } }, true);
+  const { leader, members } = groupsOf(modelAt(log(), null))[0]!;
+  const [ahead, behind] = members.filter((each) => each !== leader).map(({ node }) => node);
+  await act("data.put", { ...eggs, ...strong, node: leader!.node });
+  await choose("deliver", "APPEND", ahead);
+  await act("raft.campaign", { node: behind! });
+  await choose("deliver", "VOTE", leader!.node);
+  expect(bar()).toBe("write eggs: waits for a leader");
+  await act("hand.deliverAll", {});
+  expect(bar()).toBe("write eggs: waits for a leader: start an election");
+  expect(why()).not.toContain("time must pass");
+  await act("raft.campaign", { node: ahead! });
+  await act("hand.deliverAll", {});
+  expect(bar()).toMatch(/^write eggs: ok/);
 });
 
 it("a request to the register names its round", async () => {

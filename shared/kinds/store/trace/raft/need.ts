@@ -2,7 +2,7 @@
 import type { TimeMs } from "../../../../ids.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
-import { handPeriod, momentAfter } from "../../../../trace/hand.ts";
+import { handPeriod, isOutstanding, momentAfter } from "../../../../trace/hand.ts";
 import { modelAt } from "../../../../trace/state/model.ts";
 import { isDown } from "../../../../trace/faults/processes.ts";
 import type { Need, OpenRequest } from "../../../../trace/reader.ts";
@@ -54,13 +54,17 @@ export function strongNeedOf(eventLog: EventLog, request: OpenRequest): Need {
       helpful,
     };
   if (leader?.role !== "leader") {
-    const isManual =
+    const deliverable = helpful.filter(({ peer }) => memberAt(peer) !== undefined);
+    const pending = deliverable.filter((send) => isOutstanding(eventLog, send, now));
+    const running = [...nodes.keys()].flatMap((node) => memberAt(node) ?? []);
+    const needsCommand =
       raft.isManual === true &&
-      ![...nodes.keys()].some((node) => (memberAt(node)?.role ?? "follower") !== "follower");
+      !running.some((member) => member.term >= own.term && mayLead(member, pending));
     return {
-      label: isManual ? "waits for a leader: start an election" : "waits for a leader",
-      sentence: `${began.node} knows no leader that is in office, and waits for the result of an election.${isManual ? " Elections are manual, so start one." : ""}`,
-      helpful: helpful.filter(({ peer }) => memberAt(peer) !== undefined),
+      label: needsCommand ? "waits for a leader: start an election" : "waits for a leader",
+      sentence: `${began.node} knows no leader that is in office, and waits for the result of an election.${needsCommand ? " Elections are manual, so start one." : ""}`,
+      helpful: deliverable,
+      needsCommand,
     };
   }
   const need = began.op === "get" ? readNeed(flow, leader, now.at) : writeNeed(request, leader);
@@ -70,6 +74,21 @@ export function strongNeedOf(eventLog: EventLog, request: OpenRequest): Need {
     ...need,
     helpful,
   };
+}
+
+/** Whether a member leads, or can still get a vote. Without an election timer, a beaten candidate stays a candidate. */
+function mayLead({ node, role, term }: RaftMember, pending: readonly RecordedEvent[]): boolean {
+  if (role === "leader" || role === "follower") return role === "leader";
+  // The first election of a group is repeated by a timer.
+  if (term === (role === "candidate" ? 1 : 0)) return true;
+  const request = role === "candidate" ? "VOTE" : "PRE_VOTE";
+  return pending
+    .filter((send) => role === "pre-candidate" || fieldOf(send, "term") === term)
+    .some((send) =>
+      send.name === request
+        ? send.node === node
+        : send.name === `${request}_REPLY` && send.peer === node && fieldOf(send, "granted") === true,
+    );
 }
 
 const newsNeed = (began: RecordedEvent, { node }: RecordedEvent): Words =>
