@@ -10,11 +10,13 @@ export function quorumLabel(request: RecordedEvent, reply: RecordedEvent): strin
   // Only the leader knows who has a strong write. The reply of another node names just the two of them.
   if (beginsStrong(request)) return ok === true && request.op !== "get" ? "committed" : null;
   if (owners.length === 0 || answered.length === 0) return null;
+  // The replicas that respond to a read need not have the value that it returns.
+  const isRead = request.op === "get";
   // "2 of 2 copies" would hide that the key has further owners.
   if (ok === true && options?.["n"] === answered.length)
-    return `${plural(answered.length, "copy", "copies")}, asked with N ${answered.length}`;
+    return `${isRead ? `${answered.length} responded` : plural(answered.length, "copy", "copies")}, asked with N ${answered.length}`;
   // The key may have got more owners while the request was under way.
   const count = answered.length > owners.length ? answered.length : `${answered.length} of ${owners.length}`;
   // A failed write may have copies whose acknowledgements were lost.
-  return `${count} ${ok === true ? "copies" : "answered"}`;
+  return `${count} ${isRead ? "responded" : ok === true ? "copies" : "answered"}`;
 }
