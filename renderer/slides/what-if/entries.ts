@@ -7,7 +7,7 @@ import {
   delaysMs,
   describeSend,
   nameOfSend,
-  sendsAround,
+  sendsOffered,
 } from "../../../shared/pictures/slides/what-if/aims.ts";
 import { formatDuration } from "../../../shared/text/settings/phrases.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
@@ -133,11 +133,8 @@ export function entriesOfSlide(state: Slides): MenuEntry[] {
   const messages = state.handles.flatMap(({ aim, isChanged = false }) =>
     "messages" in aim && isChanged === isTried ? aim.messages : [],
   );
-  const drawn = sendsOf(basis, messages).filter((send) => canHit(basis.eventLog, send));
-  const sends =
-    drawn.length > 0
-      ? drawn
-      : sendsAround(basis.scenario, basis.eventLog, momentOf(state, 0), momentOf(state, state.slide));
+  const [from, moment] = [momentOf(state, 0), momentOf(state, state.slide)];
+  const sends = sendsOffered(basis.scenario, basis.eventLog, sendsOf(basis, messages), from, moment);
   return [
     { heading: "Crash a node" },
     ...basis.eventLog.lanes.map((node) => ofNode(state, basis, node)),

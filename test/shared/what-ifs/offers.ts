@@ -10,7 +10,7 @@ import {
   crashAfter,
   delaysMs,
   nameOfSend,
-  sendsAround,
+  sendsOffered,
 } from "../../../shared/pictures/slides/what-if/aims.ts";
 import { whatIfDeck, type WhatIfDeck } from "../../../shared/pictures/slides/what-if/deck.ts";
 import { messageIn, type WhatIf } from "../../../shared/scenario/schema/what-if.ts";
@@ -44,8 +44,7 @@ function aimsOn(deck: Deck, slide: number, inChanged: boolean): Handle["aim"][] 
 const sendsAt = (eventLog: EventLog, aims: readonly Handle["aim"][]): RecordedEvent[] =>
   aims
     .flatMap((aim) => ("messages" in aim ? aim.messages : []))
-    .flatMap((message) => eventLog.send(message) ?? [])
-    .filter((send) => canHit(eventLog, send));
+    .flatMap((message) => eventLog.send(message) ?? []);
 
 const crashesAt = (eventLog: EventLog, aims: readonly Handle["aim"][]): WhatIf[] =>
   aims.flatMap(
@@ -62,7 +61,7 @@ function offeredOn({ deck, scenario, eventLog }: Lesson, slide: number): WhatIf[
   const momentOf = (index: number): TimeMs => deck.slides[index]!.at ?? eventLog.last;
   const aims = aimsOn(deck, slide, false);
   const drawn = sendsAt(eventLog, aims);
-  const sends = drawn.length > 0 ? drawn : sendsAround(scenario, eventLog, momentOf(0), momentOf(slide));
+  const sends = sendsOffered(scenario, eventLog, drawn, momentOf(0), momentOf(slide));
   return [
     ...eventLog.lanes.flatMap((node) => crashAfter(eventLog, node, momentOf(slide)) ?? []),
     ...crashesAt(eventLog, aims),
@@ -127,7 +126,8 @@ export function stackedOn(offer: Offer, seed: number): Offer | undefined {
   const { deck, runs } = play(offer);
   const { eventLog } = runs.right;
   const aims = [...deck.slides.keys()].flatMap((slide) => aimsOn(deck, slide, true));
-  const offered = [...crashesAt(eventLog, aims), ...faultsOf(eventLog, sendsAt(eventLog, aims))];
+  const sends = sendsAt(eventLog, aims).filter((send) => canHit(eventLog, send));
+  const offered = [...crashesAt(eventLog, aims), ...faultsOf(eventLog, sends)];
   const [next] = drawFrom(seed).shuffled(offered);
   return next && { file, whatIfs: [...whatIfs, next], link: link.replace(/end$/, `${textFor(next)},end`) };
 }

@@ -61,13 +61,18 @@ export function hitBy(eventLog: EventLog, whatIf: WhatIf): RecordedEvent | undef
 
 const listedMax = 12;
 
-/** For a slide without arrows: the last messages up to its moment, or else the next ones. Gossip only if there is no other. */
-export function sendsAround(
+/**
+ * The messages that a slide's menu offers: those of the `drawn` ones that can be hit. A slide without arrows offers the
+ * last messages up to its moment, or else the next ones, and gossip only if there is no other.
+ */
+export function sendsOffered(
   scenario: Scenario,
   eventLog: EventLog,
+  drawn: readonly RecordedEvent[],
   from: TimeMs,
   moment: TimeMs,
 ): RecordedEvent[] {
+  if (drawn.length > 0) return drawn.filter((send) => canHit(eventLog, send));
   const all = eventLog.all.filter(
     (event) => event.type === "send" && event.at >= from && canHit(eventLog, event),
   );
