@@ -31,10 +31,13 @@ export function separationOf(
 ): Sentence[] {
   const stall = stallOf(inquiry, other, from, to);
   if (stall.length > 0) return stall;
-  const obstacle =
-    obstacleOn(inquiry.eventLog, { sender: node, receiver: other, from, to }) ??
-    obstacleOn(inquiry.eventLog, { sender: other, receiver: node, from, to });
-  return obstacleSentences(inquiry, obstacle);
+  const obstacles = [
+    obstacleOn(inquiry.eventLog, { sender: node, receiver: other, from, to }),
+    obstacleOn(inquiry.eventLog, { sender: other, receiver: node, from, to }),
+  ].filter((each) => each !== undefined);
+  // A link that is slow in one direction must not hide that it is blocked in the other.
+  const blocked = obstacles.find(({ claims }) => claims.some(({ kind }) => kind === "cut"));
+  return obstacleSentences(inquiry, blocked ?? obstacles[0]);
 }
 
 export function strongObstaclesOf(inquiry: Inquiry, flow: StrongFlow, reply: RecordedEvent): Sentence[] {
@@ -98,7 +101,7 @@ function silencesOf(inquiry: Inquiry, { steps, decided }: StrongFlow, reply: Rec
     );
 }
 
-const votersIn = (event: RecordedEvent | undefined): readonly string[] =>
+export const votersIn = (event: RecordedEvent | undefined): readonly string[] =>
   detailOf(event, "raft-log", "raft-append").members?.voters ?? [];
 
 /** The last leader that a node knew before an event, and all later ones. */
