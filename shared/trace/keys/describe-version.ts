@@ -7,6 +7,16 @@ import { detailOf } from "../../events/typed.ts";
 export const describeVersion = ({ op, value, node }: Pick<Write, "op" | "value" | "node">): string =>
   op === "delete" ? "the deletion" : value === null ? `the value written at ${node}` : `“${value}”`;
 
+/** Names a version so that it differs from another one: of two deletions, or two equal values. */
+export function describeBeside(write: Write, other: Write): string {
+  const name = describeVersion(write);
+  if (name !== describeVersion(other)) return name;
+  if (write.node !== other.node)
+    return `${name} ${write.op === "delete" ? "made" : "written"} at ${write.node}`;
+  const noun = write.op === "delete" ? "deletion" : write.value === null ? "value" : name;
+  return `the ${write.stored < other.stored ? "first" : "second"} ${noun}`;
+}
+
 /** What the client did. */
 export const describeWrite = ({ op, value }: Pick<Write, "op" | "value">): string =>
   op === "delete" ? "deleted the key" : value === null ? "wrote a value" : `wrote “${value}”`;

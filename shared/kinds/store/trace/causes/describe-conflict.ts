@@ -4,7 +4,7 @@ import type { Write } from "../../../../trace/keys/versions.ts";
 import type { ConflictProof, Reason, Side } from "../conflict.ts";
 import { eventsOfKey } from "../../../../trace/search/subjects.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { describeWrite, describeVersion } from "../../../../trace/keys/describe-version.ts";
+import { describeBeside, describeWrite, describeVersion } from "../../../../trace/keys/describe-version.ts";
 import { faultBetween } from "../../../../explain/causes/apart.ts";
 import { inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { obstacleOn, obstacleSentences } from "../../../../explain/causes/undelivered.ts";
@@ -14,6 +14,7 @@ import { storing, writeClaims } from "../../../../explain/causes/writes.ts";
 import { contextSourceOf } from "../../../../explain/causes/contexts.ts";
 import type { Key } from "../../../../ids.ts";
 import { firstStored } from "../../../../trace/keys/write-stamps.ts";
+import { describeKeptAway } from "./kept-away.ts";
 import { keyStoryOf } from "./key-story.ts";
 import { detailOf } from "../../../../events/typed.ts";
 
@@ -31,7 +32,7 @@ export function describeConflict(
   // Where the second write is discarded, the arrival would have raised its stamp, whatever its context was.
   const isSecondDiscarded = outcome !== undefined && second === proof.sides[0];
   const readings = isSecondDiscarded ? [b!] : readingsOf(inquiry, proof.key, second.write, first.write);
-  const [blamed] = readings.flatMap((reading) => {
+  const lacks = readings.flatMap((reading) => {
     // A fault is not to blame if the first value arrived all the same.
     const hadArrived = eventsOfKey(eventLog, proof.key).some(
       (each) =>
@@ -39,13 +40,20 @@ export function describeConflict(
         each.at <= reading.at &&
         detailOf(each, "stored").dot === first.write.dot,
     );
-    const found = hadArrived ? null : faultBetween(eventLog, a!, reading);
-    return found === null ? [] : { fault: found, reading };
+    return hadArrived ? [] : { fault: faultBetween(eventLog, a!, reading), reading };
   });
+  const blamed = lacks.find(({ fault }) => fault !== null);
   const fault = blamed?.fault ?? null;
+  const version = describeBeside(first.write, second.write);
+  const when = readings.includes(b!) ? "At the second write" : "When the second write got its context";
+  const keptAway = describeKeptAway(
+    inquiry,
+    { key: proof.key, write: first.write, version, when },
+    lacks.map(({ fault: found, reading }) => ({ reading, reasons: found ? [say(found, found.event)] : [] })),
+  );
   const unseen = unseenClaims(proof.key, second, first.write);
   const cause =
-    blamed === undefined
+    blamed?.fault == null
       ? describeUnseen(proof.key, second, first.write)
       : claiming(`${blamed.fault.words}, so neither write knew of the other.`, ...blamed.fault.claims, {
           kind: "none",
@@ -54,15 +62,16 @@ export function describeConflict(
           before: blamed.reading.id,
         });
   const bothStay = claiming(
-    `Neither ${describeVersion(first.write)} nor ${describeVersion(second.write)} replaces the other. So both stay, until a write that knows of both replaces them.`,
+    `Neither ${version} nor ${describeBeside(second.write, first.write)} replaces the other. So both stay, until a write that knows of both replaces them.`,
     ...unseen,
   );
   return {
-    answer: [cause, outcome ?? bothStay],
+    answer: [cause, ...keptAway.answer, outcome ?? bothStay],
     sentences: inquiry.inTime([
       ...reasonSentences(inquiry, second, a!),
       ...reasonSentences(inquiry, first, b!),
       ...(fault === null ? [] : [inquiry.tell(fault.event, ...fault.claims)]),
+      ...keptAway.faults,
       ...writeSentences(inquiry, proof.key, first.write, remark("")),
       ...writeSentences(
         inquiry,
@@ -100,7 +109,7 @@ export function describeAmnesia(
       (act) => detailOf(act, "wipe").node === second.node && first.at < act.at && act.at < second.at,
     );
   if (!first || !second || !wipe) return null;
-  const words = `The disk of ${second.node} was wiped between the writes. It then took ${describeVersion(second)} without replacing ${describeVersion(first)}.`;
+  const words = `The disk of ${second.node} was wiped between the writes. It then took ${describeBeside(second, first)} without replacing ${describeBeside(first, second)}.`;
   return { sentence: claiming(words, inOrder({ id: first.stored }, wipe, { id: second.stored })), wipe };
 }
 
@@ -155,18 +164,18 @@ function writeSentences({ eventLog }: Inquiry, key: string, write: Write, more: 
   ];
 }
 
-function unseenClause({ blindness }: Side, other: Write): string {
+function unseenClause({ write, blindness }: Side, other: Write): string {
   if (blindness.kind === "earlier") return "";
-  if (blindness.kind === "apart") return `, which did not have ${describeVersion(other)} yet`;
+  if (blindness.kind === "apart") return `, which did not have ${describeBeside(other, write)} yet`;
   return blindness.context.length === 0
     ? ", as a blind write that replaces nothing"
-    : `, with a context that did not include ${describeVersion(other)}`;
+    : `, with a context that did not include ${describeBeside(other, write)}`;
 }
 
 /** The cause when no fault stood between the writes. */
 function describeUnseen(key: string, side: Side, other: Write): Sentence {
   const { write, blindness } = side;
-  const [own, missed] = [describeVersion(write), describeVersion(other)];
+  const [own, missed] = [describeBeside(write, other), describeBeside(other, write)];
   const unseen = unseenClaims(key, side, other);
   if (blindness.kind !== "apart")
     return claiming(

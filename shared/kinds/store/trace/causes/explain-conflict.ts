@@ -6,7 +6,7 @@ import type { RecordedEvent } from "../../../../events/event.ts";
 import { detailOf, fieldOf, isLab, typed } from "../../../../events/typed.ts";
 import type { Key } from "../../../../ids.ts";
 import { duration } from "../../../../text/time.ts";
-import { describeVersion } from "../../../../trace/keys/describe-version.ts";
+import { describeBeside, describeVersion } from "../../../../trace/keys/describe-version.ts";
 import type { Write } from "../../../../trace/keys/versions.ts";
 import { stampsCompared } from "../../../../trace/keys/write-stamps.ts";
 import { pairsOf, proofOf } from "../conflict.ts";
@@ -23,9 +23,9 @@ export function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent
   const dots = dotsOf(event);
   const isDiscarded = event.name === "discarded";
   const { writes } = keyStoryOf(inquiry, key).past;
-  const [loser = "a write", winner = "the other write"] = dots.map((dot) => {
-    const write = writes.get(dot);
-    return write && describeVersion(write);
+  const [loser = "a write", winner = "the other write"] = dots.map((dot, place) => {
+    const [write, other] = [writes.get(dot), writes.get(dots[1 - place] ?? "")];
+    return write && (other ? describeBeside(write, other) : describeVersion(write));
   });
   const question = isDiscarded ? `Why did ${key} lose ${loser}?` : `Why is there a conflict in ${key}?`;
   for (const pair of pairsOf(dots)) {

@@ -12,6 +12,7 @@ import { claimedCause } from "../../../../explain/causes/cause.ts";
 import { avoidanceOf } from "./absence.ts";
 import { explainUndelivered, namesFault } from "../../../../explain/causes/undelivered.ts";
 import { outlineOf } from "../../../../trace/outline/outline.ts";
+import { describeKeptAway } from "./kept-away.ts";
 import { explainLostWrite } from "./lost-write.ts";
 import { harmsBehind, tenuresOf } from "./lost-copy.ts";
 import { listingOf } from "../../../../trace/keys/holdings.ts";
@@ -73,12 +74,22 @@ function describeQuorums(inquiry: Inquiry, read: Read, missed: Acknowledged): Re
     common.length === 0
       ? claiming("The two quorums have no replica in common.", ...quorums)
       : claiming(`${listed(common)} no longer had ${version}.`, ...common.map(kept), lacking(read, missed));
-  const absences = answers.flatMap((answer) => absenceAt(inquiry, read, answer, missed));
+  const lacks = answers.map((answer) => ({
+    reading: answer.event,
+    reasons: absenceAt(inquiry, read, answer, missed),
+  }));
+  const keptAway = describeKeptAway(
+    inquiry,
+    { key: flow.key, write: missed.write, version, when: "At the read" },
+    lacks.filter(({ reading }) => flow.owners.includes(reading.node)),
+  );
+  const absences = [...lacks.flatMap(({ reasons }) => reasons), ...keptAway.faults];
   return {
     answer: [
       ...(namesFault(inquiry, absences)
         ? claimedCause(inquiry.eventLog, absences, missed.reply, flow.began.at)
         : []),
+      ...keptAway.answer,
       claiming(
         `The write was acknowledged by ${listed(writers)}, and the read was answered by ${listed(readers)}.`,
         ...quorums,

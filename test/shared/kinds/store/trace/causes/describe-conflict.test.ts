@@ -93,3 +93,23 @@ it.each<[string, Story]>([
 ])("begins with the real cause: %s", (cause, story) => {
   expect(explained(story)[0]!.slice(0, cause.length)).toBe(cause);
 });
+
+it.each([
+  ["delete", "B", "Neither the deletion made at A nor the deletion made at B replaces"],
+  ["delete", "A", "Neither the first deletion nor the second deletion replaces"],
+  ["put", "B", "Neither “milk” written at A nor “milk” written at B replaces"],
+] as const)("tells a %s at A from an equal one at %s", (op, second, words) => {
+  const trace = new TraceBuilder();
+  const dots = ["A:1", `${second}:2`] as const;
+  for (const dot of dots) {
+    const detail = { context: [], ...(op === "put" && { value: "milk" }) };
+    trace.local(dot[0]!, "request", { ...of(dot), op, detail });
+    trace.local(dot[0]!, "stored", { ...of(dot), op, detail: { dot, dots: [dot] } });
+  }
+  const { eventLog, causality } = recorded(trace.events);
+  const { answer } = describeConflict(
+    new Inquiry(eventLog, causality),
+    proofOf(eventLog, causality, key, dots)!,
+  );
+  expect(answer.at(-1)!.words).toContain(words);
+});
