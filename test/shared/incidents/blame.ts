@@ -24,7 +24,7 @@ export interface Account {
   readonly event: number;
   /** The result is all facts that begin with this text. */
   readonly fact: string;
-  /** The acts of the lab that it cites. */
+  /** The acts of the lab that it cites, and for an election the orders to Raft. */
   readonly acts: readonly RecordedEvent[];
   /** The ids of the messages that it says were held back or dropped by hand. */
   readonly messages: readonly string[];
@@ -84,10 +84,11 @@ function sendsKeptByHand({ claims }: Sentence): number[] {
 }
 
 /** The accounts of the last incident. */
-export function accountsOf(played: Played): Account[] {
+export function accountsOf(played: Played, isWanted: (row: OutlineRow) => boolean = () => true): Account[] {
   const { eventLog, causality } = recorded(played.events);
   const inquiry = new WatchedInquiry(eventLog, causality);
   const incident = played.incidents.at(-1)!;
+  const orders = played.events.filter(({ name }) => name === "ordered" || name === "raft-request");
   const stepOf = (id: number) => played.incidents.flatMap((each) => stepAt(each, id) ?? [])[0]?.number ?? -1;
 
   /** `own` is an event that the row itself names as the cause. */
@@ -108,23 +109,27 @@ export function accountsOf(played: Played): Account[] {
       ...result,
       words: `${title}: ${answer}`,
       event,
-      acts: eventLog.lab.filter(({ id }) => cited.has(id)),
+      acts: [...eventLog.lab, ...(result.kind === "election" ? orders : [])].filter(({ id }) =>
+        cited.has(id),
+      ),
       messages: inquiry.said.flatMap(sendsKeptByHand).map((id) => eventLog.event(id)!.message!),
       refuted: inquiry.refuted.splice(0).map(({ text }) => text),
     };
   }
 
-  const ofRows = rowsDuring(outlineOf(eventLog).rows, incident).map((row) => {
-    const first = eventLog.event(row.events[0]!)!;
-    const own = row.kind === "loss" ? [first.id] : [];
-    return account(
-      resultOf(row, first, stepOf),
-      row.title,
-      Math.max(...row.events),
-      () => explainRow(inquiry, row),
-      own,
-    );
-  });
+  const ofRows = rowsDuring(outlineOf(eventLog).rows, incident)
+    .filter(isWanted)
+    .map((row) => {
+      const first = eventLog.event(row.events[0]!)!;
+      const own = row.kind === "loss" ? [first.id] : [];
+      return account(
+        resultOf(row, first, stepOf),
+        row.title,
+        Math.max(...row.events),
+        () => explainRow(inquiry, row),
+        own,
+      );
+    });
   const ofSuspicions = finished(findingsOf(inquiry))
     .filter(({ kind, event }) => kind === "suspicion" && event.id > incident.after)
     .map(({ event, explain }) => {

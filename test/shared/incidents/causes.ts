@@ -34,7 +34,7 @@ const nameOf = (causes: readonly Cause[]): string =>
  * Each entry is what must be left out to test one blame. That is one fault or choice, or all of an earlier incident
  * if the account cites another of its acts, such as a heal.
  */
-function blamedBy({ acts, messages }: Account, { incidents }: Played): Cause[][] {
+export function blamedBy({ acts, messages }: Account, { incidents }: Played): Cause[][] {
   const blamed = incidents.flatMap((played) => {
     const steps = [
       ...acts.flatMap(({ id }) => stepAt(played, id) ?? []),

@@ -1,4 +1,5 @@
 /** Short incidents. Together they use every fault of the store's lab, every change of members, and every choice by hand. */
+import type { CommandParams } from "../../../shared/contract/contract.ts";
 import type { NodeId } from "../../../shared/ids.ts";
 import {
   type Act,
@@ -37,6 +38,8 @@ export interface Incident {
   readonly key: string;
   /** What its cluster must have. The cluster of a pair has what either of the two needs. */
   readonly needs?: "raft" | "flush off";
+  /** Further settings of its cluster. */
+  readonly replication?: CommandParams<"cluster.new">["replication"];
   /** Three of five nodes lose their data, which no Raft group survives. So it is not paired with one that needs Raft. */
   readonly endsRaft?: true;
   /** The results that it is there to bring about. */
@@ -47,11 +50,11 @@ export interface Incident {
   readonly steps: (cast: Cast) => Step[];
 }
 
-const kill = (node: NodeId): Act => command("node.kill", { node });
-const wipe = (node: NodeId): Act[] => [kill(node), command("node.wipe", { node })];
-const isolate = (node: NodeId): Act => command("partition.make", { kind: "isolate", node });
+export const kill = (node: NodeId): Act => command("node.kill", { node });
+export const wipe = (node: NodeId): Act[] => [kill(node), command("node.wipe", { node })];
+export const isolate = (node: NodeId): Act => command("partition.make", { kind: "isolate", node });
 const cutPower = (node: NodeId): Act => command("disk.fault", { node, fault: { kind: "power-cut" } });
-const block = (from: NodeId, to: NodeId): Act =>
+export const block = (from: NodeId, to: NodeId): Act =>
   command("link.set", { from, to, settings: { blocked: true } });
 const compare = (from: NodeId, to: NodeId): Step =>
   step(command("merkle.compare", { from, to }), { kind: "wait", ms: 300 });

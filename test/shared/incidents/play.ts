@@ -69,7 +69,11 @@ export async function play(sequence: readonly Incident[], options: PlayOptions =
   await lab.call("cluster.new", {
     nodes: founders,
     // A periodic comparison would repair an incident at another of its steps in each pair.
-    replication: { antiEntropyInterval: 0, conflicts: { "last-write": "last-write-wins" } },
+    replication: {
+      antiEntropyInterval: 0,
+      conflicts: { "last-write": "last-write-wins" },
+      ...sequence.at(-1)!.replication,
+    },
     ...(needs.includes("flush off") && { storage: { sync: "off" } }),
   });
   if (needs.includes("raft"))
