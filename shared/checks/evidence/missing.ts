@@ -218,6 +218,8 @@ function unreadKeys({ history, answers, faults }: Observed): string[] {
 }
 
 function untestedFaults({ faults, tested, missing = [], isReplay }: Observed): string[] {
+  // Its run gets a warning.
+  if (isReplay) return [];
   // The run has better advice for them.
   if (faults.every(({ name }) => missing.some((gap) => gap.includes(`"${name}"`)))) return [];
   if (tested.size > 0 || faults.some(({ impact }) => impact === "moot")) return [];
@@ -225,8 +227,7 @@ function untestedFaults({ faults, tested, missing = [], isReplay }: Observed): s
   const why = faults.every(({ impact }) => impact === "idle")
     ? "stopped a message"
     : "met an operation of a client after the first write";
-  const advice = isReplay
-    ? "move the faults to the replay's requests, or hunt again"
-    : "let the load run during the faults, or raise its rate";
-  return [`No fault ${why}, so none has tested anything (${names}): ${advice}.`];
+  return [
+    `No fault ${why}, so none has tested anything (${names}): let the load run during the faults, or raise its rate.`,
+  ];
 }

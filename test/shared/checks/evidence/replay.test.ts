@@ -53,10 +53,11 @@ function judged({ operations, faults = [], rules }: Case, isReplay: boolean) {
 const paid = ["pay ok", "total ok final"];
 const earlyKill: FaultInterval = { name: "db killed", kind: "crash", from: -2, to: -1 };
 const firstCut: FaultInterval = { name: "partition", kind: "network", from: -1, to: 1.5 };
-const idleLoss: FaultInterval = { ...firstCut, name: "lose answers", impact: "idle" };
+const idleCut: FaultInterval = { ...firstCut, impact: "idle" };
 
 it.each<[string, Case]>([
   ["its fault came before the first write", { operations: paid, faults: [earlyKill] }],
+  ["its partition stopped no message", { operations: paid, faults: [idleCut] }],
   ["its fault hit the only read of one kind", { operations: ["look timeout", ...paid], faults: [firstCut] }],
   [
     "one kind of write is always refused",
@@ -83,7 +84,6 @@ it.each<[string, Case]>([
     "nothing is answered",
     { operations: ["pay timeout", "pay timeout retry", "total timeout final"], faults: [firstCut] },
   ],
-  ["its fault lost no answer", { operations: paid, faults: [idleLoss] }],
   ["every write is refused", { operations: ["pay refused", "pay refused retry", "total ok final"] }],
   [
     "a write still fails at the end",

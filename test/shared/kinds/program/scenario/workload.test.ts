@@ -196,20 +196,13 @@ describe("faults", () => {
     });
   });
 
-  it("that met no message make a replay unknown, and leave a pass with a warning by Maelstrom's rules", () => {
+  it("that met no message leave a pass with a warning, in a replay and by Maelstrom's rules", () => {
     const sent = { node: "n0", peer: "n1", type: "send", op: "put", name: "X" };
     const warnings = ["No fault tested anything, so a bug that needs one could not show."];
-    const lenient = `${storm("partition")}\nexpect: [workload: { maelstromRules: true }]`;
-    expect(judged({ rest: replay, events: [sent, partition] }).verdict).toBe("unknown");
-    expect(judged({ rest: lenient, events: [sent, partition] })).toMatchObject({
-      verdict: "holds",
-      warnings,
-    });
-    for (const rest of [replay, lenient])
-      expect(judged({ rest, events: [sent, partition, lost] })).toMatchObject({
-        verdict: "holds",
-        warnings: [],
-      });
+    for (const rest of [replay, `${storm("partition")}\nexpect: [workload: { maelstromRules: true }]`]) {
+      expect(judged({ rest, events: [sent, partition] })).toMatchObject({ verdict: "holds", warnings });
+      expect(judged({ rest, events: [sent, partition, lost] }).warnings).toEqual([]);
+    }
   });
 
   it("may hit the only operation of a replay, if the program answers afterwards", () => {
