@@ -10,6 +10,8 @@ import type { DataRequest } from "../../shared/lab/types.ts";
 import { parseJson } from "../../shared/text/json.ts";
 import { CallError, type NodeClient, type NodeRequest } from "../http/node-client.ts";
 import { answerMsFor } from "../../shared/lab/pacer.ts";
+import type { Shortfall } from "../../shared/shortfall.ts";
+import { oldShortfall } from "../../shared/old-sentences.ts";
 
 export interface HttpTarget extends Pick<NodeRequest, "after"> {
   readonly id: string;
@@ -29,9 +31,20 @@ export interface HttpRequest {
   readonly answerMs?: number;
 }
 
+const shortfallSchema: z.ZodType<Shortfall> = z.union([
+  z.object({ kind: z.literal("node"), node: z.string() }),
+  z.object({ kind: z.literal("replicas"), lower: z.enum(["r", "w"]).optional() }),
+]);
+
 /** The body of an answer that refuses a request. */
 export const errorSchema = z.object({
-  error: z.object({ code: z.string(), message: z.string(), definite: z.boolean() }),
+  error: z.object({
+    code: z.string(),
+    message: z.string(),
+    definite: z.boolean(),
+    // A later release may send another kind.
+    shortfall: shortfallSchema.optional().catch(undefined),
+  }),
 });
 
 export interface HttpResult {
@@ -73,19 +86,27 @@ function failureOf(
   { id, client }: HttpTarget,
   { kind, message, definite }: CallError,
   answerMs: number,
-): LabError {
+): Pick<LabError, "code" | "message" | "definite" | "shortfall"> {
+  const shortfall = { kind: "node", node: id } as const;
   switch (kind) {
     case "timed_out":
-      return new LabError("timed_out", `${id} did not answer within ${answerMs / 1000} s.`, definite);
+      return {
+        code: kind,
+        message: `${id} did not answer within ${answerMs / 1000} s.`,
+        definite,
+        shortfall,
+      };
     case "broken":
-      return new LabError("unreachable", `The connection to ${id} broke before it answered.`, definite);
+      return { code: "unreachable", message: `The connection to ${id} broke before it answered.`, definite };
     case "unreachable":
-      return new LabError(
-        "unreachable",
-        `${id} cannot be reached at ${client.address}: choose another node.`,
-      );
+      return {
+        code: kind,
+        message: `${id} cannot be reached at ${client.address}: choose another node.`,
+        definite: true,
+        shortfall,
+      };
     default:
-      return new LabError("refused", message, definite);
+      return { code: "refused", message, definite };
   }
 }
 
@@ -117,5 +138,6 @@ export function readBody<Value>(node: string, body: unknown, schema: z.ZodType<V
 /** Throws LabError when the body of a node's answer is an error. */
 export function throwIfRefused(body: unknown): void {
   const error = errorSchema.safeParse(body).data?.error;
-  if (error !== undefined) throw refusalOf(error);
+  if (error !== undefined)
+    throw refusalOf({ ...error, shortfall: error.shortfall ?? oldShortfall(error.code, error.message) });
 }

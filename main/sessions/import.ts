@@ -110,6 +110,7 @@ export class SessionImport {
       error.code,
       error.message.replace(basename(this.#copy), () => basename(this.#from)),
       error.definite,
+      error.reason,
     );
   }
 }

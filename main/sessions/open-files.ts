@@ -1,5 +1,4 @@
 /** Opens the session files that a person has named: by a double click, or after `lightcone lab`. */
-import { onlyHistory } from "../../shared/checks/reading/read-history.ts";
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import type { LabError } from "../../shared/contract/errors.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
@@ -31,9 +30,9 @@ export async function openFiles(call: CallLab, paths: readonly string[]): Promis
       sessions.set(session.id, session);
       opened.push(path);
     } catch (error) {
-      const { code, message } = error as LabError;
+      const { code, message, reason } = error as LabError;
       const isOtherKind =
-        code === "bad_session_file" && !/\.lightcone$/i.test(path) && !message.includes(onlyHistory);
+        code === "bad_session_file" && !/\.lightcone$/i.test(path) && reason !== "history_file";
       const advice = isSystemFile(path) ? `${otherKinds} ${systemFiles}` : otherKinds;
       problems.push(isOtherKind ? `${message} ${advice}` : message);
     }

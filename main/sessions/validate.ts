@@ -7,7 +7,7 @@ import { statSync } from "node:fs";
 import { basename } from "node:path";
 import type Database from "better-sqlite3";
 import { isHistory, onlyHistory } from "../../shared/checks/reading/read-history.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { LabError, type LabErrorReason } from "../../shared/contract/errors.ts";
 import type { TransferProgress } from "../../shared/contract/transfer.ts";
 import { isNodeId } from "../../shared/ids.ts";
 import { eventTypes, operations, traceVersion } from "../../shared/events/event.ts";
@@ -51,8 +51,8 @@ const timeMsMax = 8.64e15;
 /** Notes in files from elsewhere are cut to this length; our own are never longer. */
 const noteLengthMax = 1_000;
 
-export const badSession = (path: string, why: string) =>
-  new LabError("bad_session_file", `${basename(path)} cannot be opened as a session: ${why}.`);
+export const badSession = (path: string, why: string, reason?: LabErrorReason): LabError =>
+  new LabError("bad_session_file", `${basename(path)} cannot be opened as a session: ${why}.`, true, reason);
 
 /** Throws LabError when the file does not begin like an SQLite file. */
 export function assertSqlite(path: string): void {
@@ -64,7 +64,8 @@ export function assertSqlite(path: string): void {
     throw badSession(path, `it cannot be read (${(error as Error).message})`);
   }
   if (header.toString("latin1") === "SQLite format 3\0") return;
-  const kind = isHistory(beginningOf(path)) ? onlyHistory : foreignKind(header);
+  if (isHistory(beginningOf(path))) throw badSession(path, `it ${onlyHistory}`, "history_file");
+  const kind = foreignKind(header);
   throw badSession(path, kind === null ? "it is not an SQLite file" : `it ${kind}`);
 }
 

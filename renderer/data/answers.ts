@@ -4,6 +4,7 @@ import type { DataOperation } from "../../shared/node/types.ts";
 import { listed } from "../../shared/text/listed.ts";
 import { linksOf, nodesLabel } from "../../shared/trace/faults/labels.ts";
 import type { Fault } from "../../shared/trace/faults/in-force.ts";
+import type { Shortfall } from "../../shared/shortfall.ts";
 
 /** The context that a write is sent with. It decides which versions the write replaces and which stay beside it. */
 export type WriteMode = "coordinator" | "answer" | "read" | "blind";
@@ -19,6 +20,7 @@ export interface Failure {
   readonly code: string;
   readonly message: string;
   readonly definite: boolean;
+  readonly shortfall?: Shortfall | undefined;
 }
 
 /** One line of the panel's history: a request that is waiting, answered or failed. */
@@ -40,35 +42,29 @@ export function consequence({ op }: Request, failure: Failure): string {
   return "It may have happened, or may still happen. Read the key to find out.";
 }
 
-/** The lab's error codes do not tell a missing quorum from other refusals and time limits, so the sentence decides. */
-const tooFew =
-  /cannot be reached|can be reached|had \d+ of \d+|did not answer|answered in time|room for only|is resyncing/;
-
-/** Some replica has answered, or would have. A smaller quorum does not help where the coordinator itself was silent. */
-const someAnswered = /had [1-9]\d* of \d+ (replies|durable copies)|needs (?!1 )\d+ .*smaller quorum/;
-
 /** What helps when too few replicas were reached; null for other failures. `faults` are those in force now. */
 export function remedy(
-  { op }: Request,
-  { message }: Failure,
+  { shortfall }: Failure,
   faults: readonly Fault[],
   needsMajority: boolean,
 ): string | null {
-  if (!tooFew.test(message)) return null;
+  if (shortfall === undefined) return null;
   const nodesThat = (arePaused: boolean) =>
     faults.flatMap((fault) =>
       fault.kind === "process" && (fault.status === "paused") === arePaused ? [fault.node] : [],
     );
   const [down, paused] = [nodesThat(false), nodesThat(true)];
   const ways = [
-    someAnswered.test(message) && `lower ${op === "get" || message.includes("(r)") ? "R" : "W"}`,
+    shortfall.kind === "replicas" &&
+      shortfall.lower !== undefined &&
+      `lower ${shortfall.lower.toUpperCase()}`,
     faults.some((fault) => linksOf(fault).length > 0) && "heal the network",
     down.length > 0 && `restart ${nodesLabel(down)}`,
     paused.length > 0 && `resume ${nodesLabel(paused)}`,
   ].filter((way) => way !== false);
   const advice = ways.length === 0 ? "try again" : listed(ways, "or");
-  const silent = /^\S+ did not answer/.exec(message)?.[0];
-  return `${silent ?? (needsMajority ? "No majority answered" : "Too few replicas answered")}: ${advice}.`;
+  if (shortfall.kind === "node") return `${shortfall.node} did not answer: ${advice}.`;
+  return `${needsMajority ? "No majority answered" : "Too few replicas answered"}: ${advice}.`;
 }
 
 const done = { put: "Written", get: "Read", delete: "Deleted" } as const;

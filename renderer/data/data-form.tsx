@@ -252,7 +252,7 @@ function LastFailure(props: {
   const faults = useLab((state) => standingFaults(state.eventLog, choiceMoment(state)));
   if (last?.failure == null || last.key !== key) return null;
   const { failure } = last;
-  const help = remedy(last, failure, faults, !props.hasQuorum);
+  const help = remedy(failure, faults, !props.hasQuorum);
   return (
     <div className={styles["failure"]} role="alert">
       {help !== null && <b>{help}</b>}

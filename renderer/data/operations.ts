@@ -269,7 +269,7 @@ export async function ask(
 /** If an error does not say whether the operation happened, it counts as one that may have happened. */
 function failureOf(error: unknown): Failure {
   return error instanceof LabError
-    ? { code: error.code, message: error.message, definite: error.definite }
+    ? { code: error.code, message: error.message, definite: error.definite, shortfall: error.shortfall }
     : { code: "internal", message: messageOf(error), definite: false };
 }
 

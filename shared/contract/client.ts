@@ -166,7 +166,7 @@ function isHostFrame(frame: unknown): frame is HostFrame {
 }
 
 /** Makes a LabError from an error frame. An unknown code becomes "internal", and the sentence is kept. */
-function rebuildError({ code, message, definite, reason }: SentError): LabError {
+function rebuildError({ code, message, definite, reason, shortfall }: SentError): LabError {
   const known = (labErrorCodes as readonly string[]).includes(code);
-  return new LabError(known ? (code as LabErrorCode) : "internal", message, definite, reason);
+  return new LabError(known ? (code as LabErrorCode) : "internal", message, definite, reason, shortfall);
 }

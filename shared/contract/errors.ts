@@ -1,4 +1,5 @@
 /** The error that windows, tests and the command line get from the lab. */
+import type { Shortfall } from "../shortfall.ts";
 
 export const labErrorCodes = [
   /** A parameter, or a file that it names, is wrong. */
@@ -40,8 +41,9 @@ export type LabErrorCode = (typeof labErrorCodes)[number];
  * Tells failures of one code apart. Programs rely on the code of each failure, so a new distinction goes here.
  *
  * "unsupported_format", with "bad_input": a file of an import is of a kind that is not read. The message names the kind.
+ * "history_file", with "bad_session_file": the file is a history of operations, which `lightcone check` reads.
  */
-export type LabErrorReason = "unsupported_format";
+export type LabErrorReason = "unsupported_format" | "history_file";
 
 /**
  * An expected failure. `message` is one sentence that says what is wrong and what to do. Every transport passes it on.
@@ -52,12 +54,21 @@ export class LabError extends Error {
   readonly definite: boolean;
   /** Says more than the code, for some failures. */
   readonly reason?: LabErrorReason | undefined;
-  constructor(code: LabErrorCode, message: string, definite = true, reason?: LabErrorReason) {
+  /** Present when the request has failed for lack of responses. */
+  readonly shortfall?: Shortfall | undefined;
+  constructor(
+    code: LabErrorCode,
+    message: string,
+    definite = true,
+    reason?: LabErrorReason,
+    shortfall?: Shortfall,
+  ) {
     super(message);
     this.name = "LabError";
     this.code = code;
     this.definite = definite;
     this.reason = reason;
+    this.shortfall = shortfall;
   }
 }
 
@@ -67,6 +78,7 @@ export interface SentError {
   readonly message: string;
   readonly definite: boolean;
   readonly reason?: LabErrorReason;
+  readonly shortfall?: Shortfall;
 }
 
 export const unsupportedFormat = (message: string): LabError =>

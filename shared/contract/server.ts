@@ -68,8 +68,14 @@ function isCommandName(name: unknown): name is CommandName {
 
 function describeError(error: unknown, command: unknown): SentError {
   if (error instanceof LabError) {
-    const { code, message, definite, reason } = error;
-    return { code, message, definite, ...(reason !== undefined && { reason }) };
+    const { code, message, definite, reason, shortfall } = error;
+    return {
+      code,
+      message,
+      definite,
+      ...(reason !== undefined && { reason }),
+      ...(shortfall && { shortfall }),
+    };
   }
   return {
     code: "internal",

@@ -1,6 +1,7 @@
 /** The answers and refusals of a node in the form of the contract. */
 import type { DataAnswer } from "../contract/contract.ts";
 import { LabError, type LabErrorCode } from "../contract/errors.ts";
+import type { Shortfall } from "../shortfall.ts";
 
 /** The node's error codes that mean the same here. Any other refusal is "refused". */
 const codes: Readonly<Record<string, LabErrorCode>> = {
@@ -21,6 +22,7 @@ export interface Refusal {
   readonly message: string;
   /** True when absent. */
   readonly definite?: boolean | undefined;
+  readonly shortfall?: Shortfall | undefined;
 }
 
 /** The lab's client has given up, or its connection has failed. */
@@ -28,10 +30,10 @@ export class NoAnswer extends LabError {
   readonly #waitedMs: number;
 
   constructor(
-    { code, message, definite }: Pick<LabError, "code" | "message" | "definite">,
+    { code, message, definite, shortfall }: Pick<LabError, "code" | "message" | "definite" | "shortfall">,
     waitedMs: number,
   ) {
-    super(code, message, definite);
+    super(code, message, definite, undefined, shortfall);
     this.#waitedMs = waitedMs;
   }
 
@@ -40,8 +42,8 @@ export class NoAnswer extends LabError {
   }
 }
 
-export const refusalOf = ({ code, message, definite }: Refusal): LabError =>
-  new LabError(codes[code] ?? "refused", message, definite);
+export const refusalOf = ({ code, message, definite, shortfall }: Refusal): LabError =>
+  new LabError(codes[code] ?? "refused", message, definite, undefined, shortfall);
 
 /** The field `shown`, if readers see other values than the stored versions. */
 export function shownBeside(

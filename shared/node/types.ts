@@ -26,6 +26,7 @@ import type { Agreement } from "./agreement.ts";
 import type { Feature } from "./features.ts";
 import type { Tables } from "./tables/tables.ts";
 import type { Mutation } from "./tables/types.ts";
+import type { Shortfall } from "../shortfall.ts";
 
 /** Messages and requests are JSON objects. `kind` names them in the trace and in message rules. */
 export interface Tagged {
@@ -112,6 +113,8 @@ interface RequestError {
   readonly message: string;
   /** False when the request may have had an effect. When absent, true. */
   readonly definite?: boolean;
+  /** Present when the request has failed for lack of responses. */
+  readonly shortfall?: Shortfall | undefined;
 }
 
 export type Outcome<Result = unknown> =

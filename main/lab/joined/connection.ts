@@ -31,6 +31,7 @@ import {
   nodeSilentBeatsMax,
 } from "../../worker/labs/terms.ts";
 import { type ClockOffset, OffsetEstimate } from "./clock-offset.ts";
+import { isOldUnknownRoute } from "../../../shared/old-sentences.ts";
 
 export type JoinedMessage = Exclude<FromNode, { readonly kind: "hello" | "pong" | "goodbye" }>;
 
@@ -257,7 +258,7 @@ export class NodeConnection {
 function explained(error: unknown, address: string): unknown {
   if (!(error instanceof CallError)) return error;
   const { kind, status, message } = error;
-  if (status === 404 && message.includes("/api/v1/")) {
+  if (status === 404 && isOldUnknownRoute(message)) {
     const tooOld = `The node at ${address} is of a release that a lab cannot join: upgrade it to the lab's version.`;
     return new LabError("refused", tooOld);
   }

@@ -6,7 +6,7 @@ import { sentence } from "../../../shared/text/settings/problem.ts";
 import { parseBySchema } from "../../../shared/text/settings/shape.ts";
 import { z } from "zod";
 import type { NodeParts } from "../adapter.ts";
-import { type Host, notDurable } from "../host.ts";
+import { notDurable } from "../host.ts";
 import { nodeTime } from "../node-time.ts";
 import { readJson } from "../http/body.ts";
 import { errorBody, type ErrorCode, HttpError, sendJson, statusOf, type Target } from "../http/http.ts";
@@ -16,12 +16,13 @@ import type { Api, Routes } from "../http/router.ts";
 
 export function genericApi(
   kind: NodeKind,
-  { node, core, host }: NodeParts,
+  parts: NodeParts,
   timeoutMs: TimeMs,
 ): Pick<Api, "data" | "routes"> {
+  const { node, core } = parts;
   const routes: Routes = {
     "/api/v1/request": {
-      POST: ["write", async (_query, request) => ask(host, await readRequest(kind, request), timeoutMs)],
+      POST: ["write", async (_query, request) => ask(parts, await readRequest(kind, request), timeoutMs)],
     },
     "/api/v1/view": {
       GET: [
@@ -42,7 +43,7 @@ export function genericApi(
   const data: Api["data"] = async (target, request, response) => {
     const asked = await readKeyRequest(target, request);
     const { op, key, value } = asked;
-    const { result, request_id } = await ask(host, asked, timeoutMs);
+    const { result, request_id } = await ask(parts, asked, timeoutMs);
     const { values } = result as KeyResult;
     if (op === "put") return sendJson(response, 200, { key, value, request_id });
     if (op === "delete") return sendJson(response, 200, { key, deleted: true, request_id });
@@ -55,20 +56,20 @@ export function genericApi(
 
 /** Rejects with HttpError. A node need not answer every request, so the time limit is kept here. */
 function ask(
-  host: Host,
+  { node, host }: NodeParts,
   request: Tagged,
   timeoutMs: TimeMs,
 ): Promise<{ result: unknown; request_id: RequestId }> {
   return new Promise((resolve, reject) => {
     const late = `The node did not answer within ${timeoutMs} ms; the request may still take effect.`;
     const cancel = nodeTime.after(timeoutMs, () =>
-      reject(new HttpError("timed_out", late, [], "timed_out", false)),
+      reject(new HttpError("timed_out", late, [], "timed_out", false, { shortfall: { kind: "node", node } })),
     );
     host.call<Outcome>(request, (outcome, id) => {
       cancel();
       if (outcome.ok) return resolve({ result: outcome.result ?? null, request_id: id });
-      const { code, message, definite } = outcome.error;
-      reject(new HttpError(httpCodeOf(code), message, [], code, definite));
+      const { code, message, definite, shortfall } = outcome.error;
+      reject(new HttpError(httpCodeOf(code), message, [], code, definite, { shortfall }));
     });
   });
 }

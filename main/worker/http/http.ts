@@ -3,6 +3,7 @@ import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { allowing } from "../../http/methods.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
+import type { Shortfall } from "../../../shared/shortfall.ts";
 
 /** What is known of a request before its body is read. */
 export type RequestHead = Pick<IncomingMessage, "method" | "url" | "headers" | "socket">;
@@ -92,12 +93,14 @@ export class HttpError extends Error {
   readonly shown: string;
   /** False when the request may have had an effect. */
   readonly definite: boolean;
+  readonly details: ErrorDetails;
   constructor(
     code: ErrorCode,
     message: string,
     headers: readonly string[] = [],
     shown: string = code,
     definite = true,
+    details: ErrorDetails = {},
   ) {
     super(message);
     this.name = "HttpError";
@@ -105,15 +108,27 @@ export class HttpError extends Error {
     this.headers = headers;
     this.shown = shown;
     this.definite = definite;
+    this.details = details;
   }
 }
+
+/** Fields that tell errors of one code apart. */
+interface ErrorDetails {
+  readonly reason?: "unknown_route";
+  readonly shortfall?: Shortfall | undefined;
+}
+
+export const unknownRoute = (path: string, advice: string): HttpError =>
+  new HttpError("not_found", `There is nothing at ${path}; ${advice}.`, [], "not_found", true, {
+    reason: "unknown_route",
+  });
 
 export const notAllowed = (message: string, methods: readonly string[]) =>
   new HttpError("method_not_allowed", message, ["Allow", allowing(methods)]);
 
 /** `definite` means that the operation certainly had no effect. */
-export const errorBody = (code: string, message: string, definite = true) => ({
-  error: { code, message: shortened(message, messageCharsMax), definite },
+export const errorBody = (code: string, message: string, definite = true, details?: ErrorDetails) => ({
+  error: { code, message: shortened(message, messageCharsMax), definite, ...details },
 });
 
 /** A message may quote the request, which can have megabytes. */
@@ -166,7 +181,7 @@ export function sendError(response: Responder, error: unknown): void {
     sendJson(
       response,
       statusOf[error.code],
-      errorBody(error.shown, error.message, error.definite),
+      errorBody(error.shown, error.message, error.definite, error.details),
       error.headers,
     );
   } else {

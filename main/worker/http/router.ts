@@ -7,7 +7,15 @@ import type { Grant, Right } from "../access/rights.ts";
 import type { Host } from "../host.ts";
 import { uploads } from "../limits/uploads.ts";
 import type { Guard } from "../access/guard.ts";
-import { HttpError, notAllowed, type RequestHead, sendError, sendJson, type Target } from "./http.ts";
+import {
+  HttpError,
+  notAllowed,
+  type RequestHead,
+  sendError,
+  sendJson,
+  type Target,
+  unknownRoute,
+} from "./http.ts";
 import { dataMethods, dataPath, rightForKey } from "./keys.ts";
 import { answerProbe, isProbe, type Probed, probePaths } from "./probes.ts";
 
@@ -137,7 +145,7 @@ function methodNamesAt({ data, routes, feeds }: Api, path: string): readonly str
     ...probePaths,
     ...Object.keys(feeds),
   ];
-  throw new HttpError("not_found", `There is nothing at ${path}; the paths are ${paths.join(", ")}.`);
+  throw unknownRoute(path, `the paths are ${paths.join(", ")}`);
 }
 
 function methodsAt(routes: Routes, path: string): Routes[string] | undefined {

@@ -8,6 +8,7 @@ import type { NodeId, RequestId, TimeMs } from "../../ids.ts";
 import type { Json } from "../../events/event.ts";
 import type { ProgramSettings } from "./settings.ts";
 import type { Invocation } from "../../workloads/types.ts";
+import type { Shortfall } from "../../shortfall.ts";
 
 /** The body of a message. Numbers are exact. */
 export interface Body {
@@ -50,6 +51,8 @@ export interface ProgramRequest {
 export interface Failure {
   readonly ok: false;
   readonly definite: boolean;
+  /** Present when the request has failed for lack of responses. */
+  readonly shortfall?: Shortfall | undefined;
   /** The name of the node's error, or "unknown-error", "timeout", "malformed-reply" or "bad-request". */
   readonly code: string;
   readonly message: string;

@@ -138,7 +138,8 @@ export const register = defineNode<Types>({
     const message = `Only ${answered.size} of ${node.peers.length + 1} nodes answered in time, which is not a majority.`;
     // A write that has reached its second round is on some nodes, and a later get may find it.
     const definite = round === "read" || about.op === "get";
-    finish(node, about.request, { ok: false, error: { code: "timed_out", message, definite } });
+    const shortfall = { kind: "replicas" } as const;
+    finish(node, about.request, { ok: false, error: { code: "timed_out", message, definite, shortfall } });
     note(node, "majority-missed", () => ({ answered: [...answered], round }));
   },
 });

@@ -58,8 +58,11 @@ export class SimulatedBackend implements LabBackend {
           if (outcome.ok) resolve({ result: outcome.result, ms: waitedMs() });
           else reject(refusalOf(outcome.error));
         },
-        failed: (code, message, definite) =>
-          reject(new NoAnswer({ code, message, definite: definite || isHarmless }, waitedMs())),
+        failed(code, message, definite) {
+          const hasBroken = code === "unreachable" && !definite;
+          const shortfall = hasBroken ? undefined : ({ kind: "node", node } as const);
+          reject(new NoAnswer({ code, message, definite: definite || isHarmless, shortfall }, waitedMs()));
+        },
       }),
     );
   }

@@ -43,29 +43,25 @@ describe("an answer in words", () => {
 
 describe("a failure in words", () => {
   it("names what would bring a quorum back, and only where one was missing", () => {
-    const short = { ...failure, message: "The put had 1 of 2 durable copies (w) within 2000 ms." };
+    const short = { ...failure, shortfall: { kind: "replicas", lower: "w" } } as const;
     const faults = [
       { kind: "blocked", links: ["node-1>node-3"] },
       { kind: "process", node: "node-2", status: "killed" },
     ] as const;
-    expect(remedy(put, short, faults, false)).toBe(
+    expect(remedy(short, faults, false)).toBe(
       "Too few replicas answered: lower W, heal the network or restart node-2.",
     );
-    expect(remedy({ ...put, op: "get" }, short, [], false)).toBe("Too few replicas answered: lower R.");
-    expect(remedy(put, { ...failure, message: "The value is too large." }, faults, false)).toBeNull();
+    expect(
+      remedy({ ...failure, message: 'The key "did not answer" is too large.' }, faults, false),
+    ).toBeNull();
   });
 
   it.each([
-    ["node-4 did not answer within 2500 ms.", "node-4 did not answer: try again."],
-    ["None of the owners (node-4) can be reached.", "Too few replicas answered: try again."],
-    ["The put had 0 of 1 durable copies (w) within 2000 ms.", "Too few replicas answered: try again."],
-    ["The put had 1 of 2 replies (r) within 2000 ms.", "Too few replicas answered: lower R."],
-    [
-      "A put needs 3 durable copies (w), but node-2 cannot be reached: try again later or ask for a smaller quorum.",
-      "Too few replicas answered: lower W.",
-    ],
-  ])("advises a smaller quorum only where that would help: %s", (message, advice) => {
-    expect(remedy(put, { ...failure, message }, [], false)).toBe(advice);
+    [{ kind: "node", node: "node-4" }, "node-4 did not answer: try again."],
+    [{ kind: "replicas" }, "Too few replicas answered: try again."],
+    [{ kind: "replicas", lower: "r" }, "Too few replicas answered: lower R."],
+  ] as const)("advises a smaller quorum only where that would help: %j", (shortfall, advice) => {
+    expect(remedy({ ...failure, shortfall }, [], false)).toBe(advice);
   });
 
   it("tells a definite one from one that may have happened", () => {

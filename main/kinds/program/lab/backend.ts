@@ -174,7 +174,7 @@ function withPlainNumbers(value: Value): Value {
   return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, withPlainNumbers(field)]));
 }
 
-function errorOf({ code, message, definite }: Completion & { readonly ok: false }): LabError {
+function errorOf({ code, message, definite, shortfall }: Completion & { readonly ok: false }): LabError {
   const labCode = code === "timeout" ? "timed_out" : code === "bad-request" ? "bad_input" : "refused";
-  return new LabError(labCode, message, definite);
+  return new LabError(labCode, message, definite, undefined, shortfall);
 }

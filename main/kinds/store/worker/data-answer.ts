@@ -90,7 +90,7 @@ function notFound(key: Key, isStrong: boolean): ReturnType<typeof errorBody>["er
 
 export function sendFailure(response: Responder, key: Key, error: OperationError): void {
   sendJson(response, statusOf[error.code], {
-    ...errorBody(error.code, error.message, error.definite),
+    ...errorBody(error.code, error.message, error.definite, { shortfall: error.shortfall }),
     key,
     ...(error.leader !== undefined && { leader: error.leader }),
     replication_nodes: error.replicas,

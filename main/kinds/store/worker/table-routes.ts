@@ -15,7 +15,7 @@ import type { Mutation, Position, Row } from "../../../../shared/node/tables/typ
 import { askStrong, type StoreHost } from "./ask-strong.ts";
 import { callError } from "./call-errors.ts";
 import { oneOf } from "./data-query.ts";
-import { HttpError } from "../../../worker/http/http.ts";
+import { HttpError, unknownRoute } from "../../../worker/http/http.ts";
 
 export const tablesPath = "/api/v1/tables/";
 export const queryPath = "/api/v1/query/";
@@ -102,7 +102,7 @@ export async function answerStrongQuery(service: TableService, host: StoreHost, 
 export function namesIn(path: string, prefix: string): string[] {
   const names = path.slice(prefix.length).split("/");
   if (names.length !== 2 || names.includes("")) {
-    throw new HttpError("not_found", `There is nothing at ${path}; it is like ${prefix}bank/accounts.`);
+    throw unknownRoute(path, `it is like ${prefix}bank/accounts`);
   }
   try {
     return names.map((name) => decodeURIComponent(name));

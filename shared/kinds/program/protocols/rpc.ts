@@ -70,7 +70,11 @@ function completionOf(
   body: Body | null,
   waitMs: TimeMs,
 ): Completion {
-  if (body === null) return failure("timeout", `${node} did not answer ${kind} within ${waitMs / 1000} s.`);
+  if (body === null)
+    return {
+      ...failure("timeout", `${node} did not answer ${kind} within ${waitMs / 1000} s.`),
+      shortfall: { kind: "node", node },
+    };
   const malformed = (flaw: string) => failure("malformed-reply", `The reply of ${node} to ${kind} ${flaw}.`);
   if (!isShallow(body)) return malformed(`is nested more than ${depthMax} levels deep`);
   if (body["type"] === "error") {

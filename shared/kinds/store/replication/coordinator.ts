@@ -32,6 +32,7 @@ import {
   refusal,
   describePendingOwners,
   describeUncheckedRetry,
+  tooFewReplicas,
 } from "./quorum.ts";
 import { ReadPath } from "./read-path.ts";
 import { RecentRequests } from "./recent-requests.ts";
@@ -289,10 +290,9 @@ export class Coordinator implements ReplicationPart {
       this.#early.add(start);
     } else if (coming.length > 0) {
       const message = describePendingOwners(start, coming, this.#config.requestTimeout, this.#view);
-      this.#answer(fx, start, {
-        ok: false,
-        error: refusal("quorum_not_met", message, placement.owners),
-      });
+      const error = refusal("quorum_not_met", message, placement.owners);
+      const shortfall = tooFewReplicas(request, start.quorum[request.op === "get" ? "r" : "w"] > 1);
+      this.#answer(fx, start, { ok: false, error: { ...error, shortfall } });
     } else if (request.op === "get") this.#reads.begin(fx, start);
     else if (isKnownHere(this.#store, request)) this.#writes.begin(fx, start);
     else this.#readBeforeWrite(fx, start);
@@ -317,7 +317,10 @@ export class Coordinator implements ReplicationPart {
       );
       const error = isJudged
         ? refusal("not_yet", contextOutOfReach, asked.owners, failed)
-        : refusal("quorum_not_met", describeUncheckedRetry(found), asked.owners, failed);
+        : {
+            ...refusal("quorum_not_met", describeUncheckedRetry(found), asked.owners, failed),
+            shortfall: tooFewReplicas(found.request, found.needed > 1),
+          };
       if (!isJudged) later.lab?.answered(id, quorumNote(found));
       this.#answer(later, start, { ok: false, error: { ...error, successful } });
     };

@@ -15,6 +15,7 @@ import type { About } from "../../../node/types.ts";
 import type { ReplicationEffects } from "./effects.ts";
 import { refusal } from "./quorum.ts";
 import type { ClientRequest, ClusterView, OperationOutcome, ReplicationConfig } from "./types.ts";
+import type { Shortfall } from "../../../shortfall.ts";
 
 /** The forwarding node waits longer than the coordinator, so that the coordinator's own error can arrive. */
 const timeoutOf = ({ requestTimeout, roundTrip = 0 }: ReplicationConfig): TimeMs =>
@@ -165,14 +166,14 @@ export class Forwarder {
       ? "it certainly did not happen; try again"
       : "it may have happened; read the key before you try again";
     const message = `${target} did not answer within ${waited} ms: ${effect}.`;
-    this.#finish(fx, forward, this.#failure(forward, "timed_out", message));
+    this.#finish(fx, forward, this.#failure(forward, "timed_out", message, { kind: "node", node: target }));
   }
 
   #tryNext(fx: ReplicationEffects, forward: Forward): void {
     const target = this.choose(forward.owners, forward.tried);
     if (target === undefined) {
       const message = `None of the owners (${forward.owners.join(", ")}) can be reached; try again later or through another node.`;
-      this.#finish(fx, forward, this.#failure(forward, "unavailable", message));
+      this.#finish(fx, forward, this.#failure(forward, "unavailable", message, { kind: "replicas" }));
       return;
     }
     if (forward.tried.length > 0) fx.rare.reached("a forward retried");
@@ -182,9 +183,17 @@ export class Forwarder {
   }
 
   /** A write that was sent to any owner may have been carried out, even without an answer. */
-  #failure(forward: Forward, code: "timed_out" | "unavailable", message: string): OperationOutcome {
+  #failure(
+    forward: Forward,
+    code: "timed_out" | "unavailable",
+    message: string,
+    shortfall?: Shortfall,
+  ): OperationOutcome {
     const error = refusal(code, message, forward.owners, forward.tried);
-    return { ok: false, error: { ...error, definite: this.#isDefinite(forward) } };
+    return {
+      ok: false,
+      error: { ...error, definite: this.#isDefinite(forward), ...(shortfall && { shortfall }) },
+    };
   }
 
   #isDefinite({ request, tried }: Forward): boolean {

@@ -14,7 +14,7 @@ import type { About } from "../../../node/types.ts";
 import type { CoordinatorOptions } from "./coordinator-options.ts";
 import type { ReplicationEffects } from "./effects.ts";
 import { respondents, type Pending } from "./pending.ts";
-import { describeQuorumFailure, quorumNote, refusal } from "./quorum.ts";
+import { describeQuorumFailure, quorumNote, refusal, tooFewReplicas } from "./quorum.ts";
 import { isCut, sessionAfter } from "./session.ts";
 import { isMerged } from "./strategies/behaviours.ts";
 import type {
@@ -24,23 +24,28 @@ import type {
   OperationOutcome,
   OperationResult,
 } from "./types.ts";
+import type { Shortfall } from "../../../shortfall.ts";
 
 /** The operation was refused before anything was sent or stored, so it certainly did not happen. */
 export function refused(pending: Pending): OperationOutcome {
   const message = describeQuorumFailure(pending, pending.needed, true);
-  return {
-    ok: false,
-    error: refusal("quorum_not_met", message, pending.placement.owners, [...pending.failed]),
-  };
+  const error = refusal("quorum_not_met", message, pending.placement.owners, [...pending.failed]);
+  return { ok: false, error: { ...error, shortfall: tooFewReplicas(pending.request, pending.needed > 1) } };
 }
 
 /** The operation was given up. A write is stored at least at the coordinator and may survive, and the error says so. */
-export function failure(pending: Pending, code: OperationErrorCode, message: string): OperationOutcome {
+export function failure(
+  pending: Pending,
+  code: OperationErrorCode,
+  message: string,
+  shortfall?: Shortfall,
+): OperationOutcome {
   const { request, placement } = pending;
   const successful = respondents(pending);
   const failed = placement.owners.filter((owner) => !pending.successful.includes(owner));
   const definite = request.op === "get";
-  return { ok: false, error: { code, message, definite, replicas: placement.owners, successful, failed } };
+  const error = { code, message, definite, replicas: placement.owners, successful, failed };
+  return { ok: false, error: { ...error, ...(shortfall && { shortfall }) } };
 }
 
 export function tooFewReached(
@@ -52,15 +57,18 @@ export function tooFewReached(
     pending,
     "quorum_not_met",
     describeQuorumFailure(pending, needed, pending.request.op === "get", view),
+    tooFewReplicas(pending.request, needed > 1),
   );
 }
 
-/** `count` of `needed` had answered when the time was over. `what` describes them. */
+const counted = { r: "replies (r)", w: "durable copies (w)", holders: "owners that hold what it found" };
+
+/** `count` of `needed` had answered when the time was over. */
 export function timedOut(
   pending: Pending,
   count: number,
   needed: number,
-  what: string,
+  what: keyof typeof counted,
   waited: number,
   causes = "",
 ): OperationOutcome {
@@ -72,7 +80,8 @@ export function timedOut(
   return failure(
     pending,
     "timed_out",
-    `The ${op} had ${count} of ${needed} ${what} within ${waited} ms: ${rest}${causes}`,
+    `The ${op} had ${count} of ${needed} ${counted[what]} within ${waited} ms: ${rest}${causes}`,
+    tooFewReplicas(pending.request, count > 0 && what !== "holders"),
   );
 }
 

@@ -7,6 +7,7 @@ import type { NotedFields } from "./effects.ts";
 import { respondents, type OperationStart, type Pending } from "./pending.ts";
 import { contextSeen } from "./session.ts";
 import type { ClientRequest, ClusterView, OperationError, OperationErrorCode, Quorum } from "./types.ts";
+import type { Shortfall } from "../../../shortfall.ts";
 
 /**
  * A client may have read from a node that this one has not heard of for a while. But no node gets this many events
@@ -29,6 +30,12 @@ export function refusal(
 ): OperationError {
   return { code, message, definite: true, replicas, successful: [], failed };
 }
+
+/** Too few replicas have responded. `canLower`: a smaller quorum might have been met. */
+export const tooFewReplicas = ({ op }: ClientRequest, canLower: boolean): Shortfall => ({
+  kind: "replicas",
+  ...(canLower && { lower: op === "get" ? "r" : "w" }),
+});
 
 /** The named consistency levels, and how many of a key's `n` replicas each means. */
 export const ackLevels = {

@@ -363,12 +363,12 @@ export class ReadPath {
     fx.rare.reached("a request timed out");
     const holders = answers.filter((each) => !this.#isBehindChosen(read, each)).length;
     const outcome = chosen
-      ? timedOut(read, holders, holdersNeeded, "owners that hold what it found", requestTimeout)
+      ? timedOut(read, holders, holdersNeeded, "holders", requestTimeout)
       : timedOut(
           read,
           answerCount(read),
           needed,
-          "replies (r)",
+          "r",
           requestTimeout,
           describeResyncs(read, this.#options.view),
         );

@@ -8,6 +8,7 @@ import type { DataOperation } from "../../../node/types.ts";
 import type { TopologyRecord } from "./rebalance/records.ts";
 import type { RefillMark, RingSettings } from "./rebalance/start-decision.ts";
 import type { ReplicationSettings } from "./settings.ts";
+import type { Shortfall } from "../../../shortfall.ts";
 
 export interface Quorum {
   /** Number of replicas of a key. */
@@ -128,6 +129,8 @@ export interface OperationError {
   readonly message: string;
   /** True when the operation certainly had no effect. False when it may have been carried out, or still may be. */
   readonly definite: boolean;
+  /** Present when the request has failed for lack of responses. */
+  readonly shortfall?: Shortfall | undefined;
   /** With "not_leader"; null when no leader is known. */
   readonly leader?: NodeId | null;
   /** Between nodes: the code stands for "out_of_memory"; see memory. */

@@ -140,7 +140,7 @@ export class WritePath {
         const count = Math.min(answerCount(write), write.needed);
         const needed = write.needed + pendingOwnersAwaited(write);
         const waited = this.#options.config.requestTimeout;
-        answer(fx, write, timedOut(write, count, needed, "durable copies (w)", waited));
+        answer(fx, write, timedOut(write, count, needed, "w", waited));
       }
       this.#hintSilentOwners(fx, write);
       if (!this.#options.config.hints || this.#isOver(write)) continue;

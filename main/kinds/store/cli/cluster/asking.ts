@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseJson } from "../../../../../shared/text/json.ts";
 import { CallError, type NodeClient } from "../../../../http/node-client.ts";
 import { StatusLine } from "../../../../terminal/print.ts";
+import { isOldUnknownRoute } from "../../../../../shared/old-sentences.ts";
 
 export interface Report {
   /** For --json. */
@@ -29,13 +30,13 @@ export async function ask<Body>(
 ): Promise<Body> {
   const answer = await client.request({ method, path, body: sent && JSON.stringify(sent) });
   const body = parseJson(answer.body.toString()) as
-    | { error?: { code?: string; message?: string } }
+    | { error?: { code?: string; message?: string; reason?: string } }
     | undefined;
   if (answer.status === 200 && body instanceof Object) return body as Body;
-  const { code, message } = body?.error ?? {};
+  const { code, message, reason } = body?.error ?? {};
   if (typeof message !== "string")
     throw new Error(`The server at ${client.url} is not a Lightcone node: check the address.`);
-  if (message.startsWith("There is nothing at")) {
+  if (reason === "unknown_route" || isOldUnknownRoute(message)) {
     throw new UnknownRoute(
       `The node at ${client.url} does not know ${path}: it is of an earlier version, or of another kind than the store.`,
     );

@@ -17,6 +17,7 @@ describe("under a strict quorum a hint never makes W", () => {
       code: "quorum_not_met",
       definite: false,
       successful: [a, b],
+      shortfall: { kind: "replicas", lower: "w" },
     });
   });
 
