@@ -20,6 +20,7 @@ import { isNodeId, type NodeId } from "../../../shared/ids.ts";
 import { type Agreement, agreement, disagreement } from "../../../shared/node/agreement.ts";
 import type { CompactForms } from "./compact/envelopes.ts";
 import type { MessageDeltas } from "./deltas.ts";
+import { oldRefusalKind } from "../../../shared/old-sentences.ts";
 
 /**
  * Nodes with another version are refused in the handshake, so raising it rules out an upgrade node by node. A new kind
@@ -74,7 +75,14 @@ const introduction = z.object({
   ...identity,
 });
 const proof = z.object({ proof: z.string().regex(/^[0-9a-f]{64}$/) });
-const refusal = z.object({ refused: z.string().max(1000), instance: z.string().max(100).optional() });
+/** "myself": a node has dialled its own address. "same-name": two processes have one name. */
+const refusalKind = z.enum(["myself", "same-name", "not-a-node"]);
+export type RefusalKind = z.infer<typeof refusalKind>;
+const refusal = z.object({
+  refused: z.string().max(1000),
+  instance: z.string().max(100).optional(),
+  kind: refusalKind.optional().catch(undefined),
+});
 
 /** HELLO and CHALLENGE have the same shape. */
 export type Introduction = z.infer<typeof introduction>;
@@ -84,18 +92,19 @@ export class HandshakeError extends Error {
   readonly byPeer: boolean;
   /** `instance` of the other side, if it is known. */
   readonly instance: string | undefined;
-  constructor(reason: string, byPeer = false, instance?: string) {
+  /** Only for the refusals that a node acts on. */
+  readonly kind: RefusalKind | undefined;
+  constructor(reason: string, byPeer = false, instance?: string, kind?: RefusalKind) {
     super(reason);
     this.name = "HandshakeError";
     this.byPeer = byPeer;
     this.instance = instance;
+    this.kind = kind;
   }
 }
 
-/** The reason that two processes of one name give each other. */
-export const sameName = (node: NodeId) => `it calls itself ${node}, and so does this node`;
-
-export const wasMyself = "this node reached itself";
+export const refusalKindOf = (error: unknown): RefusalKind | undefined =>
+  error instanceof HandshakeError ? error.kind : undefined;
 
 export function introduce(me: Identity): Introduction {
   const { node, address, cluster, instance, forms, deltas } = me;
@@ -114,7 +123,11 @@ export function introduce(me: Identity): Introduction {
   };
 }
 
-export const refuse = (reason: string, { instance }: Identity) => ({ refused: reason, instance });
+export const refuse = (
+  reason: string,
+  { instance }: Identity,
+  kind?: RefusalKind,
+): z.infer<typeof refusal> => ({ refused: reason, instance, ...(kind && { kind }) });
 
 /** Checks a HELLO or CHALLENGE. Throws HandshakeError with the reason; both sides read it, so it names both. */
 export function readIntroduction(frame: unknown, me: Identity): Introduction {
@@ -142,8 +155,11 @@ export function readIntroduction(frame: unknown, me: Identity): Introduction {
   const differs = other.node === me.node ? null : disagreement(theirs, me, me.differences);
   if (differs !== null) throw new HandshakeError(differs);
   if (other.node === me.node) {
-    const reason = other.instance === me.instance ? wasMyself : sameName(me.node);
-    throw new HandshakeError(reason, false, other.instance);
+    if (other.instance === me.instance)
+      throw new HandshakeError("this node reached itself", false, other.instance, "myself");
+    // Releases up to 0.9.0 recognise this refusal by its words.
+    const reason = `it calls itself ${me.node}, and so does this node`;
+    throw new HandshakeError(reason, false, other.instance, "same-name");
   }
   return other;
 }
@@ -173,7 +189,9 @@ export function checkProof(frame: unknown, expected: { readonly proof: string })
 
 function throwIfRefused(frame: unknown): void {
   const parsed = refusal.safeParse(frame);
-  if (parsed.success) throw new HandshakeError(parsed.data.refused, true, parsed.data.instance);
+  if (!parsed.success) return;
+  const { refused, instance, kind = oldRefusalKind(refused) } = parsed.data;
+  throw new HandshakeError(refused, true, instance, kind);
 }
 
 const fields = (side: Introduction) => [

@@ -22,9 +22,10 @@ import {
   type Introduction,
   proofOf,
   readIntroduction,
+  type RefusalKind,
+  refusalKindOf,
   refuse,
   upgradeResponse,
-  wasMyself,
 } from "./handshake.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import type { Tls } from "../tls/tls.ts";
@@ -56,10 +57,10 @@ export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: 
   let proved: string | null = null;
   let confirming: NodeJS.Timeout | undefined;
 
-  const turnAway = (reason: string) => {
+  const turnAway = (reason: string, kind?: RefusalKind) => {
     clearTimeout(timeout);
-    if (reason !== wasMyself) owner.stranger(hello === null ? remote : `${hello.node} at ${remote}`, reason);
-    socket.end(encodeFrame(refuse(reason, me)));
+    if (kind !== "myself") owner.stranger(hello === null ? remote : `${hello.node} at ${remote}`, reason);
+    socket.end(encodeFrame(refuse(reason, me, kind)));
     socket.removeListener("data", onData);
     socket.resume();
     setTimeout(() => socket.destroy(), closeGraceMs).unref();
@@ -101,7 +102,7 @@ export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: 
       for (const frame of decoder.push(chunk)) onFrame(frame);
     } catch (error) {
       // The reason becomes part of a sentence, so it loses its full stop.
-      turnAway(messageOf(error).replace(/\.$/, ""));
+      turnAway(messageOf(error).replace(/\.$/, ""), refusalKindOf(error));
     }
   };
   socket.on("error", () => socket.destroy());

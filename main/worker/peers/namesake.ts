@@ -3,7 +3,7 @@
  */
 import { randomBytes } from "node:crypto";
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
-import { HandshakeError, sameName } from "./handshake.ts";
+import { type HandshakeError, refusalKindOf } from "./handshake.ts";
 import { Outgoing, type OutgoingOwner } from "./outgoing.ts";
 
 export class NamesakeError extends Error {
@@ -45,7 +45,7 @@ export async function assertAlone(
     connected: () => resolve(false),
     failed: () => undefined,
     unreachable: () => resolve(false),
-    refused: (_, error) => resolve(error instanceof HandshakeError && error.message === sameName(me.node)),
+    refused: (_, error) => resolve(refusalKindOf(error) === "same-name"),
     wrote: () => undefined,
   });
   connection.dial();

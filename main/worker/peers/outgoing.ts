@@ -287,7 +287,7 @@ export class Outgoing {
         for (const frame of decoder.push(rest)) onFrame(frame);
       } catch (error) {
         this.trouble = messageOf(error);
-        this.wasRefused = error instanceof HandshakeError && error.message !== notANode;
+        this.wasRefused = error instanceof HandshakeError && error.kind !== "not-a-node";
         this.#owner.refused(this, error);
         socket.destroy();
       }
@@ -411,7 +411,7 @@ function readResponseHead(bytes: Buffer): Buffer | null {
   const end = bytes.indexOf("\r\n\r\n");
   if (end === -1 && bytes.length < responseHeadBytesMax) return null;
   if (!bytes.toString("latin1", 0, 12).startsWith("HTTP/1.1 101")) {
-    throw new HandshakeError(notANode);
+    throw new HandshakeError(notANode, false, undefined, "not-a-node");
   }
   return bytes.subarray(end + 4);
 }

@@ -25,7 +25,7 @@ import type {
 } from "../../../shared/node/types.ts";
 import { Channel } from "./channel.ts";
 import { describeSkew } from "./clock-skew.ts";
-import { HandshakeError, type Identity, type Introduction, sameName, wasMyself } from "./handshake.ts";
+import { HandshakeError, type Identity, type Introduction, refusalKindOf } from "./handshake.ts";
 import { acceptPeer } from "./incoming.ts";
 import { isOlder } from "./namesake.ts";
 import { Outgoing } from "./outgoing.ts";
@@ -358,12 +358,13 @@ export class Peers {
   #refused(address: string, error: unknown): void {
     const reason = messageOf(error);
     const byPeer = error instanceof HandshakeError && error.byPeer;
-    if (reason === wasMyself) this.#own.add(address);
+    const kind = refusalKindOf(error);
+    if (kind === "myself") this.#own.add(address);
     const { node, instance } = this.#owner.identity;
-    if (!this.#closed && reason === wasMyself) this.#owner.answered(address, node);
-    if (!this.#closed && reason === sameName(node))
+    if (!this.#closed && kind === "myself") this.#owner.answered(address, node);
+    if (!this.#closed && kind === "same-name")
       this.#owner.namesake(address, isOlder(error as HandshakeError, instance));
-    if (this.#closed || reason === wasMyself || !this.#repeats.isNews(`${address} ${reason}`)) return;
+    if (this.#closed || kind === "myself" || !this.#repeats.isNews(`${address} ${reason}`)) return;
     if (byPeer) this.#owner.refused(address, reason);
     else this.#owner.stranger(address, reason);
   }
