@@ -16,6 +16,9 @@ import { withFile } from "./with-file.ts";
 /** `message` is one sentence with the file's name: what the file is, and what to do. */
 export class TextError extends Error {}
 
+/** The file is an SQLite database. */
+class DatabaseError extends TextError {}
+
 type Encoding = "utf-8" | "utf-16le" | "utf-16be";
 
 const marks: readonly { readonly bytes: readonly number[]; readonly encoding: Encoding }[] = [
@@ -25,7 +28,7 @@ const marks: readonly { readonly bytes: readonly number[]; readonly encoding: En
 ];
 
 const gzip = [0x1f, 0x8b];
-const isDatabase = "is an SQLite database, not a text";
+const sqlite = [...Buffer.from("SQLite format 3\0")];
 
 /** First bytes of files that are certainly not texts, and what to do about them. */
 const foreign: readonly { readonly bytes: readonly number[]; readonly is: string }[] = [
@@ -39,7 +42,7 @@ const foreign: readonly { readonly bytes: readonly number[]; readonly is: string
   { bytes: [0xfd, 0x37, 0x7a, 0x58, 0x5a], is: "is packed with xz: unpack it first" },
   { bytes: [0xff, 0xfe, 0x00, 0x00], is: "is saved as UTF-32: save it as UTF-8" },
   { bytes: [0x00, 0x00, 0xfe, 0xff], is: "is saved as UTF-32: save it as UTF-8" },
-  { bytes: [...Buffer.from("SQLite format 3\0")], is: isDatabase },
+  { bytes: sqlite, is: "is an SQLite database, not a text" },
   { bytes: [...Buffer.from("%PDF-")], is: "is a PDF, not a text" },
 ];
 
@@ -96,6 +99,7 @@ export class TextDecoding {
     const head = this.#head!;
     this.#head = null;
     const found = foreignKind(head);
+    if (begins(head, sqlite)) throw new DatabaseError(`${this.#name} ${found}.`);
     if (found !== null) throw new TextError(`${this.#name} ${found}.`);
     this.#encoding = encodingOf(head);
     this.#decoder = new TextDecoder(this.#encoding, { fatal: true });
@@ -273,7 +277,7 @@ export async function* textOf(path: string, name: string, options?: DecodingOpti
     for await (const bytes of unpacked(path, packing)) yield decoding.push(bytes);
   } catch (error) {
     if (!(error instanceof TextError)) throw unreadable(name, error, packing);
-    throw packing !== null && error.message.endsWith(`${isDatabase}.`)
+    throw packing !== null && error instanceof DatabaseError
       ? new TextError(`${name} is a database packed with ${packing}: unpack it first.`)
       : error;
   }
@@ -299,6 +303,6 @@ export function beginningOf(path: string): string {
   }
 }
 
-export const isSqlite = (path: string): boolean => foreignKind(readAtMost(path, headBytes)) === isDatabase;
+export const isSqlite = (path: string): boolean => begins(readAtMost(path, headBytes), sqlite);
 
 const packingOfFile = (path: string) => packingOf(readAtMost(path, headBytes));

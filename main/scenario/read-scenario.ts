@@ -56,7 +56,8 @@ export function recogniseScenario(bytes: Buffer, name: string, folder: string): 
 export function scenarioIn(written: string, name: string, folder: string, isRecorded = false): ReadScenario {
   const { text, formerPaths } = followMove(written, folder);
   if (looksLikeClusterFile(text)) throw new ScenarioError(name, null, `this is ${clusterFileAdvice}`);
-  if (looksLikeSystemFile(text)) throw new ScenarioError(name, null, `this is ${systemFileAdvice}`);
+  if (looksLikeSystemFile(text))
+    throw new ScenarioError(name, null, `this is ${systemFileAdvice}`, "system-file");
   const scenario = parseScenario(text, name);
   const problem = problemOfFolders(scenario.cluster.nodes);
   if (problem !== null) throw new ScenarioError(name, null, problem);

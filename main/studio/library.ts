@@ -9,13 +9,13 @@ import { badInput } from "../../shared/contract/errors.ts";
 import { type LoadedScenario, openedId, scenarioInfoOf } from "../../shared/contract/runs.ts";
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
 import { parseCover } from "../../shared/scenario/cover.ts";
-import { systemFileAdvice } from "../../shared/scenario/recognise.ts";
 import { isSystemFile } from "../../shared/text/code-file.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { userPath } from "../files/path.ts";
 import { locateCode } from "../scenario/locate-code.ts";
 import { readScenario, readScenarioText, recogniseScenario } from "../scenario/read-scenario.ts";
 import { hasRecording } from "../scenario/recorded-lesson.ts";
+import { ScenarioError } from "../../shared/text/settings/problem.ts";
 
 const ending = /\.ya?ml$/;
 const noFolder =
@@ -56,7 +56,7 @@ export class Library {
         return opened === undefined ? this.#infoOf(id, path) : scenarioInfoOf(withFreshSystem(opened));
       } catch (error) {
         // It belongs to a scenario beside it.
-        if (messageOf(error).includes(systemFileAdvice)) return [];
+        if (error instanceof ScenarioError && error.kind === "system-file") return [];
         return {
           id,
           path,

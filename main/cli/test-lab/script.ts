@@ -57,7 +57,7 @@ export class Script implements StepSource {
     } catch (error) {
       // The test has never seen the text, so a line of it would not help.
       if (!(error instanceof ScenarioError) || error.file !== origin) throw error;
-      throw badInput(error.message.replace(`${origin}:${error.line}:`, `${origin}:`));
+      throw badInput(`${origin}: ${error.problem}`);
     }
   }
 

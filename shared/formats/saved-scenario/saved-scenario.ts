@@ -73,13 +73,23 @@ export function sessionParts(
   hand: HandEvents,
   wish: SaveWish,
   repeatsRepairs: boolean,
-): { readonly parts: Parts; readonly notes: readonly string[]; readonly warn: Warn } {
+): {
+  readonly parts: Parts;
+  readonly notes: readonly string[];
+  readonly warn: Warn;
+  /** The notes about single acts. */
+  readonly actNotes: readonly string[];
+} {
   const saving = savingOf(detailOf(hand.cluster, "cluster"));
   if (saving.refusal !== undefined) throw badInput(saving.refusal);
   const cluster = clusterOf(hand, saving);
   const notes: string[] = [];
-  const warn: Warn = (sentence, at) =>
-    notes.push(at === undefined ? sentence : `At ${elapsed(at - hand.cluster!.at, 1_000)}: ${sentence}`);
+  const actNotes: string[] = [];
+  const warn: Warn = (sentence, at) => {
+    const note = at === undefined ? sentence : `At ${elapsed(at - hand.cluster!.at, 1_000)}: ${sentence}`;
+    notes.push(note);
+    if (at !== undefined) actNotes.push(note);
+  };
   const events = chosenEvents(hand, wish, warn);
   const requests = requestsOf(events);
   const keys = new Set(requests.all.map(({ key }) => key));
@@ -106,15 +116,15 @@ export function sessionParts(
     timed,
     loadKeys: hand.loadKeys,
   };
-  return { parts, notes, warn };
+  return { parts, notes, warn, actNotes };
 }
 
 /** Throws LabError, with what to do, when the session has nothing that could be saved. */
 export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
-  const { parts, notes, warn } = sessionParts(hand, wish, true);
+  const { parts, notes, warn, actNotes } = sessionParts(hand, wish, true);
   const { timed, saving, cluster } = parts;
   if (timed.every(({ actions }) => ["note", "hold", "release"].includes(actions[0]!.name)))
-    throw nothingToSave(notes, saving.request ?? "write a key");
+    throw nothingToSave(hand, actNotes[0], saving.request ?? "write a key");
   const { scenario, unmet, broken, differences } = checked(
     { ...parts, cluster: { ...cluster, ...saving.cluster } },
     warn,
@@ -146,10 +156,9 @@ const shortened = (notes: readonly string[]) =>
         `The comments in the file have ${notes.length - notesMax + 1} more notes.`,
       ];
 
-function nothingToSave(notes: readonly string[], request: string): LabError {
-  const leftOut = notes.find((note) => note.startsWith("At "));
+function nothingToSave(hand: HandEvents, leftOut: string | undefined, request: string): LabError {
   const advice = `${request}, kill a node or cut the network, then save again.`;
-  const load = notes.includes(loadLeftOut) ? ` ${loadLeftOut}` : "";
+  const load = hand.loadSize > 0 ? ` ${loadLeftOut}` : "";
   return badInput(
     leftOut === undefined
       ? `Nothing was done by hand in this session: ${advice}${load}`
@@ -288,6 +297,6 @@ function mistakeIn(scenario: Scenario): string | undefined {
     return undefined;
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
-    return `The file needs a correction before it can be played: ${error.message.replace(/^.*?:\d+: /, "")}`;
+    return `The file needs a correction before it can be played: ${error.problem}`;
   }
 }

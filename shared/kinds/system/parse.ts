@@ -54,7 +54,7 @@ function parseYaml(text: string, file: string, lines: readonly string[]): Parsed
     if (!(error instanceof ScenarioError) || error.line === null) throw error;
     const unquoted = (lines[error.line - 1] ?? "").slice(0, 2_000).replaceAll(/"[^"]*"|'[^']*'|\s#.*/gu, "");
     const word = unquoted.split(/[\s,[\]]/u).find((each) => /\{[A-Za-z][\w.-]*\}/u.test(each));
-    const isOfYaml = error.message.includes("not well-formed YAML");
+    const isOfYaml = error.kind === "syntax";
     throw word !== undefined && isOfYaml ? new ScenarioError(file, error.line, needsQuotes(word)) : error;
   }
 }

@@ -52,7 +52,10 @@ export function parseText(text: string, file: string): ParsedText {
   if (error !== undefined) {
     const line = lineAt(error.pos[0]);
     const written = text.split("\n")[line - 1];
-    throw new ScenarioError(file, line, spaceProblem(written) ?? fenceProblem(written) ?? yamlProblem(error));
+    const known = spaceProblem(written) ?? fenceProblem(written) ?? yamlProblem(error);
+    if (known !== null) throw new ScenarioError(file, line, known);
+    const problem = withAdvice(error.message.split("\n")[0]!);
+    throw new ScenarioError(file, line, `this is not well-formed YAML: ${problem}`, "syntax");
   }
   guarded(file, () => checkNodes(document, text, file, lineAt));
   const source: unknown = guarded(file, () => document.toJS({ maxAliasCount: aliasesMax }) as unknown);
@@ -94,15 +97,14 @@ const fenceProblem = (line = ""): string | null =>
     ? "this line is the fence of a Markdown code block: delete the lines with ```"
     : null;
 
-function yamlProblem({ code, message }: YAMLError): string {
+function yamlProblem({ code, message }: YAMLError): string | null {
   switch (code) {
     case "TAB_AS_INDENT":
       return "a tab is used for indentation: use spaces";
     case "MULTIPLE_DOCS":
       return "a second document begins here: a file holds one document";
     default:
-      if (message.startsWith("Maximum call stack")) return "it is nested too deeply";
-      return `this is not well-formed YAML: ${withAdvice(message.split("\n")[0]!)}`;
+      return message.startsWith("Maximum call stack") ? "it is nested too deeply" : null;
   }
 }
 

@@ -18,11 +18,17 @@ export class ScenarioError extends Error {
   readonly file: string;
   /** Line number from 1; null when the problem concerns the whole file. */
   readonly line: number | null;
+  /** The message without the file and the line. */
+  readonly problem: string;
+  /** "syntax": the text is not well-formed YAML. "system-file": it describes a system, and not a scenario. */
+  readonly kind: "syntax" | "system-file" | undefined;
 
-  constructor(file: string, line: number | null, message: string) {
+  constructor(file: string, line: number | null, message: string, kind?: ScenarioError["kind"]) {
     super(`${file}${line === null ? "" : `:${line}`}: ${sentence(message)}`);
     this.file = file;
     this.line = line;
+    this.problem = sentence(message);
+    this.kind = kind;
   }
 }
 

@@ -44,7 +44,7 @@ export async function scenarioOfAlgorithm(
     // The user has not seen the scenario, so its line would mislead.
     const subject =
       Object.keys(variant).length > 0 ? `--settings does not fit ${file}` : `${file} cannot be run`;
-    throw badInput(`${subject}: ${error.message.replace(/^(:\d+)?: /, "")}`);
+    throw badInput(`${subject}: ${error.problem}`);
   }
 }
 

@@ -57,7 +57,7 @@ export function scenarioOfFlags(
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     // The user has not seen the scenario, so its line would mislead.
-    throw badInput(`These flags cannot be used: ${error.message.replace(/^(:\d+)?: /, "")}`);
+    throw badInput(`These flags cannot be used: ${error.problem}`);
   }
 }
 

@@ -25,6 +25,8 @@ export interface MissingProgram {
   readonly name: string;
   /** Says what to do, with the command that installs it if the system file has one. */
   readonly sentence: string;
+  /** Only for a program that is not installed. `advice` ends the sentence. */
+  readonly need?: { readonly system: string; readonly advice: string };
 }
 
 /** The full path of the program, or why it cannot run. */
@@ -39,7 +41,10 @@ export function findProgram(name: string, { system, path }: LoadedSystem): strin
     const folders = [...pathFolders(), ...own, here, ...usualFolders];
     const files = filesNamed(name, folders);
     file = files.find(mayRun) ?? files[0];
-    if (file === undefined) return missing(notInstalled(system, name, program?.install ?? {}, folders));
+    if (file === undefined) {
+      const need = { system: system.name, advice: installAdvice(program?.install ?? {}, folders) };
+      return { name, need, sentence: notInstalled([name], need) };
+    }
   }
   if (!existsSync(file))
     return missing(
@@ -74,12 +79,10 @@ function missingIn(part: Part, ports: PortTable): MissingProgram[] {
 
 /** One text for all of them. Programs that the same command installs are named together. */
 export function sentenceOfMissing(missing: readonly MissingProgram[]): string {
-  const groups = Map.groupBy(missing, ({ name, sentence }) => sentence.replace(programNamed([name]), ""));
+  const groups = Map.groupBy(missing, (each) => JSON.stringify(each.need ?? each));
   return Array.from(groups.values(), (group) => {
-    const { name, sentence } = group[0]!;
-    return sentence.replace(programNamed([name]), () =>
-      programNamed([...new Set(group.map((each) => each.name))]),
-    );
+    const { need, sentence } = group[0]!;
+    return need === undefined ? sentence : notInstalled([...new Set(group.map(({ name }) => name))], need);
   }).join(" ");
 }
 
@@ -92,17 +95,14 @@ const foldersMatching = (pattern: string): string[] =>
     ? globSync(pattern.replaceAll("\\", "/")).toSorted((a, b) => b.localeCompare(a, "en", { numeric: true }))
     : [pattern];
 
-function notInstalled(
-  system: System,
-  name: string,
-  install: System["programs"][string]["install"],
-  searched: readonly string[],
-): string {
-  const start = `${system.name} needs ${programNamed([name])} not installed`;
+const notInstalled = (names: readonly string[], need: NonNullable<MissingProgram["need"]>): string =>
+  escapeLine(`${need.system} needs ${programNamed(names)} not installed${need.advice}`);
+
+function installAdvice(install: System["programs"][string]["install"], searched: readonly string[]): string {
   const own =
     process.platform === "darwin" ? "macos" : existsSync("/etc/debian_version") ? "debian" : "other";
   const command = install[own] ?? install.other;
-  if (command !== undefined) return `${start}: run \`${command}\`.`;
-  if (install.debian !== undefined) return `${start}. On Debian, the command is \`${install.debian}\`.`;
-  return `${start}, or not on the PATH. Name another folder in the system file, under "programs" and "folders". ${whereLooked(searched)}`;
+  if (command !== undefined) return `: run \`${command}\`.`;
+  if (install.debian !== undefined) return `. On Debian, the command is \`${install.debian}\`.`;
+  return `, or not on the PATH. Name another folder in the system file, under "programs" and "folders". ${whereLooked(searched)}`;
 }

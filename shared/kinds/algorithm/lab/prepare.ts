@@ -20,6 +20,7 @@ import { isMinimisedYaml, minimisedToYaml, scenarioToYaml } from "../../../scena
 import type { Hasher } from "../../../simulation/canonical.ts";
 import { messageOf } from "../../../text/phrases.ts";
 import { sentence } from "../../../text/settings/problem.ts";
+import { ScenarioError } from "../../../text/settings/problem.ts";
 
 /** The thread or Web Worker in which a job runs. */
 export interface JobHost {
@@ -56,7 +57,7 @@ function defaultOf({ kind, info }: Job, variant: Variant | undefined): WrittenSc
     return { text, scenario: parseScenario(text, "scenario", info) };
   } catch (error) {
     // The user does not see the scenario's text, so its line would mislead.
-    const problem = messageOf(error).replace(/^scenario:\d+: /, "");
+    const problem = error instanceof ScenarioError ? error.problem : messageOf(error);
     throw new RangeError(`The assumptions do not fit the code: ${problem}`, { cause: error });
   }
 }

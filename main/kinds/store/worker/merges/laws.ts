@@ -141,8 +141,7 @@ class Trials {
     }
     this.firstError ??= merged.error;
     // The function may refuse a foreign text by throwing, but not by running for ever.
-    const isRefusal = merged.error.startsWith("it threw");
-    if (isRefusal && !(this.#own.has(a) && this.#own.has(b))) return merged;
+    if (merged.hasThrown && !(this.#own.has(a) && this.#own.has(b))) return merged;
     throw noAnswer(a, b, merged.error);
   }
 }

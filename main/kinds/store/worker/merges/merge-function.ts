@@ -24,7 +24,9 @@ const sourceBytesMax = 2 ** 20;
 /** Number of calls that may wait. */
 const waitingMax = 1_000;
 
-export type Merged = { readonly value: string } | { readonly error: string };
+export type Merged =
+  | { readonly value: string }
+  | { readonly error: string; readonly hasThrown?: true | undefined };
 
 /** `message` names the file and the reason. */
 export class MergeFileError extends Error {}
@@ -180,7 +182,7 @@ export class MergeFunction {
 }
 
 function answerOf(message: Extract<FromSandbox, { kind: "merged" | "failed" }>): Merged {
-  if (message.kind === "failed") return { error: message.why };
+  if (message.kind === "failed") return { error: message.why, hasThrown: message.hasThrown };
   const { value } = message;
   const isLong = value.length > valueBytesMax / 3 && Buffer.byteLength(value) > valueBytesMax;
   if (isLong) return { error: `it returned more than ${valueBytesMax} bytes` };

@@ -19,4 +19,4 @@ export type FromSandbox =
   /** The file has no merge function that can be called. `why` continues a sentence that begins with "it". */
   | { readonly kind: "unusable"; readonly why: string }
   | { readonly kind: "merged"; readonly id: number; readonly value: string }
-  | { readonly kind: "failed"; readonly id: number; readonly why: string };
+  | { readonly kind: "failed"; readonly id: number; readonly why: string; readonly hasThrown?: true };

@@ -34,14 +34,14 @@ Object.defineProperty(Error, "stackTraceLimit", { value: 0 });
 Object.defineProperty(Error, "prepareStackTrace", { value: undefined });
 var exports = {}, module = { exports };`;
 
-/** The first letter of the answer gives its kind: "=" for a value, "!" for the reason why there is none. */
+/** The first letter of the answer gives its kind: "=" for a value, "^" for an exception, "!" for another failure. */
 const call = `(() => {
   try {
     const value = merge_(left_, right_);
     if (typeof value === "string") return "=" + value;
     return "!it returned " + (value === null ? "null" : typeof value) + " where a string is due";
   } catch (error) {
-    try { return "!it threw " + String(error); } catch { return "!it threw"; }
+    try { return "^it threw " + String(error); } catch { return "^it threw"; }
   }
 })()`;
 
@@ -142,9 +142,9 @@ function merged(merging: Script, { id, a, b }: ToSandbox): FromSandbox {
   } catch (error) {
     return { kind: "failed", id, why: describeError(error) };
   }
-  if (typeof answer === "string" && answer.startsWith("="))
-    return { kind: "merged", id, value: answer.slice(1) };
-  return { kind: "failed", id, why: typeof answer === "string" ? answer.slice(1) : "it gave nothing" };
+  if (typeof answer !== "string") return { kind: "failed", id, why: "it gave nothing" };
+  if (answer.startsWith("=")) return { kind: "merged", id, value: answer.slice(1) };
+  return { kind: "failed", id, why: answer.slice(1), ...(answer.startsWith("^") && { hasThrown: true }) };
 }
 
 /** Describes an error that left the function's realm: it ran out of time, or it failed while it was loaded. */
