@@ -3,6 +3,7 @@ import { z } from "zod";
 import type { ActionInfo, Fields, Variant } from "../kinds/contracts.ts";
 import type { MessageId, NodeId, TimeMs } from "../ids.ts";
 import type { RecordedEvent } from "../events/event.ts";
+import type { PropertyFinding } from "../events/finding.ts";
 
 export const handStepsMax = 2_000;
 /** The seed that the commands take by default, so a saved scenario needs no flag. */
@@ -58,6 +59,7 @@ export interface PropertyState {
   readonly found: string;
   /** Ids of the events that have broken it. */
   readonly proof: readonly number[];
+  readonly finding?: PropertyFinding | undefined;
 }
 
 export interface StepByHand {

@@ -18,6 +18,7 @@ import {
   texts,
   type WrittenDetails,
 } from "./schema.ts";
+import { finding } from "./finding.ts";
 
 const memberStatuses = ["alive", "suspect", "dead", "left"] as const;
 export type MemberStatus = (typeof memberStatuses)[number];
@@ -469,9 +470,10 @@ export const labEvents = {
   call: { node: text, request: jsonObject },
   /**
    * A property under an algorithm's `always` has become false. It is recorded once, a moment later. `text` has one or two
-   * sentences. `proof` has the ids of the steps without which it would hold, the latest first.
+   * sentences. `proof` has the ids of the steps without which it would hold, the latest first. `finding` has the facts
+   * of `text`: `isFalse` unless the property has thrown, `isFalseAtEnd`, `blamesNoStep`, and the `reason`.
    */
-  "property-broken": { name: text, text, proof: list(number), explanation: optional(json) },
+  "property-broken": { name: text, text, proof: list(number), finding, explanation: optional(json) },
   /** At the end of a run's recording: this property of its algorithm was judged, and has held. */
   "property-held": { name: text },
   /** At the end of a run's recording: the run has failed, and this is the proof (../trace/proof.ts). */

@@ -18,6 +18,7 @@ import { listSteps } from "./steps/list.ts";
 import type { Step, StepList } from "./steps/types.ts";
 import { storedExplanation } from "./stored.ts";
 import { explainWithList } from "./with-list.ts";
+import { findingIn } from "../events/finding.ts";
 
 /** The failures of a session, each with the lab's event that reports it. The first is the one to show. */
 export function failuresIn(eventLog: EventLog): { event: RecordedEvent; explanation: Explanation }[] {
@@ -37,8 +38,12 @@ export const findReport = (eventLog: EventLog, found: string): RecordedEvent | u
 function failureReportedBy(event: RecordedEvent): Failure {
   const stored = isProof(event) ? proofOf(event.detail) : null;
   if (stored !== null) return { found: stored.text, proof: stored.steps.map((step) => step.event), stored };
-  const { text = "The run has failed.", proof = [] } = detailOf(event, "property-broken");
-  return { found: text, proof };
+  const detail = detailOf(event, "property-broken");
+  return {
+    found: detail.text ?? "The run has failed.",
+    proof: detail.proof ?? [],
+    finding: findingIn(detail),
+  };
 }
 
 export const explainFailedRun = (eventLog: EventLog, failure: Failure): Explanation =>

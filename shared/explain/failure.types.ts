@@ -1,6 +1,7 @@
 /** A failure as its judge reports it: the input from which the steps of its proof are chosen. */
 import type { History, Verdict } from "../checks/types.ts";
 import type { Proof } from "../trace/proof.ts";
+import type { PropertyFinding } from "../events/finding.ts";
 
 export interface Failure {
   /** The judge's sentences. The first is the headline. */
@@ -15,6 +16,8 @@ export interface Failure {
   readonly historyStart?: number;
   /** The public proof, which programs and servers have. */
   readonly stored?: Proof | undefined;
+  /** For a broken property of an algorithm. */
+  readonly finding?: PropertyFinding | undefined;
   /** The run has no spare step. */
   readonly isMinimised?: boolean;
 }

@@ -5,7 +5,7 @@ import { explainFailedRun } from "../explain/failure.ts";
 import { withExplanation } from "../explain/stored.ts";
 import { clientOf, dialectOf } from "../kinds/dialects.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "../scenario/run.types.ts";
-import { proofIn, reportOfResult, showsFailure, withReports } from "../scenario/verdict-events.ts";
+import { findingOf, proofIn, reportOfResult, showsFailure, withReports } from "../scenario/verdict-events.ts";
 import { historiesOf } from "../scenario/workload/history.ts";
 import type { RecordedEvent } from "../events/event.ts";
 import { EventLog } from "../trace/event-log.ts";
@@ -54,7 +54,8 @@ export function explainRun(record: RunRecord, { results }: RunVerdict, isMinimis
       histories.find((each) => each.some(({ invoked }) => invoked === position)) ?? histories[0] ?? [];
     const stored = proofIn(result) ?? undefined;
     const historyStart = startOf(record);
-    return explainFailedRun(eventLog, { found, proof, refuted, stored, history, historyStart, isMinimised });
+    const failure = { found, proof, refuted, stored, history, historyStart, isMinimised };
+    return explainFailedRun(eventLog, { ...failure, finding: findingOf(result) });
   };
   const explanations = new Map(failed.map((result) => [result, explain(result)]));
   const verdicts = plain.slice(record.events.length).map((event, index) => {

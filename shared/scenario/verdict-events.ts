@@ -8,18 +8,26 @@ import { type Detail, labLane, type RecordedEvent } from "../events/event.ts";
 import { type Proof, proofOf } from "../trace/proof.ts";
 import { isLab } from "../events/typed.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "./run.types.ts";
+import { finding as findingField, type PropertyFinding } from "../events/finding.ts";
 
 interface Judged {
   readonly name: string;
   readonly isBroken: boolean;
   readonly found: string;
   readonly proof: readonly number[];
+  readonly finding?: PropertyFinding | undefined;
 }
 
 type Report = readonly [name: string, detail: Detail];
 
-const reportOf = ({ name, isBroken, found, proof }: Judged): Report =>
-  isBroken ? ["property-broken", { name, text: found, proof }] : ["property-held", { name }];
+const reportOf = ({ name, isBroken, found, proof, finding }: Judged): Report =>
+  isBroken
+    ? ["property-broken", { name, text: found, proof, ...(finding && { finding }) }]
+    : ["property-held", { name }];
+
+/** Only the result about a broken property has one. */
+export const findingOf = ({ detail }: ExpectationResult): PropertyFinding | undefined =>
+  isRecord(detail) ? findingField.read(detail["finding"] ?? null) : undefined;
 
 /** A result that holds has a proof where it expects an invalid history. */
 export const proofIn = ({ verdict, detail }: ExpectationResult): Proof | null =>
@@ -38,7 +46,8 @@ export function reportOfResult(result: ExpectationResult): Report | null {
   const failure = proofIn(result);
   if (failure !== null) return ["workload-failed", failure];
   const name = text(property);
-  return name === null ? null : reportOf({ name, isBroken: isBroken === true, found, proof });
+  if (name === null) return null;
+  return reportOf({ name, isBroken: isBroken === true, found, proof, finding: findingOf(result) });
 }
 
 /** The events of a run's recording, without the explanations that ../report/explained.ts adds. */

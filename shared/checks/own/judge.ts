@@ -129,7 +129,8 @@ function together(parts: readonly Part[], { length }: History): Verdict {
     return withNotes(
       first,
       others.map(({ summary, counterExample }) =>
-        summary.startsWith("Not linearizable") ? summary : `${summary} ${counterExample!.why.join(" ")}`,
+        // The summary of the model needs no more, but that of an invariant only names it.
+        counterExample?.check === undefined ? summary : `${summary} ${counterExample.why.join(" ")}`,
       ),
     );
   const names = listed(all.map(({ summary }) => summary));

@@ -18,6 +18,7 @@ import { firstSnapshot } from "./snapshot.ts";
 import type { AlgorithmEvents } from "./trace/names.ts";
 import type { LoadedAlgorithm } from "./types.ts";
 import { detailOf } from "../../events/typed.ts";
+import type { PropertyFinding } from "../../events/finding.ts";
 
 export type PropertyGroup = "always" | "atEnd";
 
@@ -30,8 +31,7 @@ export interface Broken {
    * one that broke it.
    */
   readonly proof: readonly RecordedEvent[];
-  /** True when the property has thrown, instead of being false. */
-  readonly isMistake: boolean;
+  readonly finding: PropertyFinding;
 }
 
 interface Lane {
@@ -116,19 +116,22 @@ export class PropertyCheck {
       if (holds(all)) return null;
     } catch (error) {
       const found = mistakeIn(this.#algorithm, error, `${group}.${name}`);
-      return { name, found, proof: cause ? [cause] : [], isMistake: true };
+      const finding = { isFalse: false, isFalseAtEnd: false, blamesNoStep: false, reason: found };
+      return { name, found, proof: cause ? [cause] : [], finding };
     }
     const needed = findNeeded(
       lanes.map((lane) => lane.moments),
       holds,
     ).sort(timeOrder);
     const shown = needed.length > 0 ? needed : moments.flatMap(({ event }) => event ?? []).sort(timeOrder);
-    const reason = describeBlame(moments, needed, findReads(all, holds));
+    const blamesNoStep = needed.length === 0;
+    const reason =
+      describeBlame(moments, needed, findReads(all, holds)) + (blamesNoStep ? ` ${noStepNeeded}` : "");
     return {
       name,
-      found: `"${name}" is false${group === "atEnd" ? " at the end" : ""}. ${reason}${needed.length === 0 ? ` ${noStepNeeded}` : ""}`,
+      found: `"${name}" is false${group === "atEnd" ? " at the end" : ""}. ${reason}`,
       proof: shown.toReversed(),
-      isMistake: false,
+      finding: { isFalse: true, isFalseAtEnd: group === "atEnd", blamesNoStep, reason },
     };
   }
 }

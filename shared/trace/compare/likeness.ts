@@ -69,6 +69,7 @@ const onlyInLab = new Map([
   ["reply", ["context", "versions", "session", "quorum"]],
   ["stored", ["stamp", "writeStamp", "had", "context"]],
   ["overtaken", ["had"]],
+  ["property-broken", ["finding"]],
   ["handover", ["heldBefore"]],
   ["held", ["needs", "deliveredBefore"]],
   ["delivered", ["needs", "deliveredBefore"]],

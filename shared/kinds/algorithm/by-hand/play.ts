@@ -29,6 +29,7 @@ import { type Assumed, brokenAssumption } from "./assumptions.ts";
 import { choicesOf } from "./choices.ts";
 import type { Waiting } from "./hand.ts";
 import { asSaved, firstSteps, scenarioByHand } from "./scenario.ts";
+import { findingOf } from "../../../scenario/verdict-events.ts";
 
 interface Attempt extends SimulationResult {
   readonly scenario: Scenario;
@@ -124,6 +125,6 @@ function propertiesOf(
     const isOpen = property.group === "atEnd" && !isOver;
     return isOpen
       ? { ...property, state: "open", found: "", proof: [] }
-      : { ...property, state: "broken", found, proof };
+      : { ...property, state: "broken", found, proof, finding: findingOf(results[index]!) };
   });
 }

@@ -5,7 +5,6 @@ import { inOwnOrder } from "../../../trace/cluster.ts";
 import { labLane } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isLocal } from "../../../events/typed.ts";
-import { noStepNeeded } from "../describe-blame.ts";
 import { algorithmIn } from "../trace/session.ts";
 import { nearestCauses, withoutRepetitions } from "./folds.ts";
 import { findOvertaken } from "./overtaking.ts";
@@ -25,8 +24,8 @@ interface Run {
 }
 
 export function listRun(eventLog: EventLog, failure: Failure): StepList {
-  const needed = failure.found.includes(noStepNeeded) ? [] : failure.proof;
-  const run = stepsUntilFailure(eventLog, failure.found, needed);
+  const needed = failure.finding?.blamesNoStep ? [] : failure.proof;
+  const run = stepsUntilFailure(eventLog, failure.finding?.isFalseAtEnd === true, needed);
   const { open, rule: choice } = chooseOpen(run, failure.isMinimised === true);
   const rule =
     run.marked.length > 0 ? `${choice} Marked steps show the failure; its cause may lie in another.` : choice;
@@ -54,13 +53,10 @@ export function listRun(eventLog: EventLog, failure: Failure): StepList {
   return { rule, unit, lanes, steps, ...(omitted.size > 0 && { omitted: { stretch: omitted.size } }) };
 }
 
-function stepsUntilFailure(eventLog: EventLog, found: string, needed: readonly number[]): Run {
+function stepsUntilFailure(eventLog: EventLog, isAtEnd: boolean, needed: readonly number[]): Run {
   const isMarked = (step: RunStep) => step.some(({ id }) => needed.includes(id));
   const all = groupSteps(eventLog).filter((step) => isMarked(step) || !isPlainStart(eventLog, step));
   const marked = all.filter(isMarked);
-  const isAtEnd = algorithmIn(eventLog)!.atEnd.some((name) =>
-    found.startsWith(`"${name}" is false at the end`),
-  );
   const endsAtMark = marked.length > 0 && !isAtEnd;
   return { steps: all.slice(0, all.findLastIndex(endsAtMark ? isMarked : isOfNode) + 1), marked, endsAtMark };
 }

@@ -94,8 +94,14 @@ export function algorithmTimers(info: AlgorithmInfo, least = 1): PaceTimers {
   };
 }
 
-export const brokenDetail = ({ name, found, proof }: Broken): LabEventDetails["property-broken"] => ({
+export const brokenDetail = ({
+  name,
+  found,
+  proof,
+  finding,
+}: Broken): LabEventDetails["property-broken"] => ({
   name,
   text: found,
   proof: proof.map(({ id }) => id),
+  finding,
 });

@@ -41,9 +41,12 @@ const judgeOf =
       ? `"${name}" was true, but no step changed a state or gave an output.`
       : `"${name}" was true ${group === "always" ? "after every step" : "at the end"}.`;
     const judged = broken
-      ? result(words, is || broken.isMistake ? "violated" : "holds", broken.found, broken.proof)
+      ? result(words, is || !broken.finding.isFalse ? "violated" : "holds", broken.found, broken.proof)
       : result(words, is ? "holds" : "violated", held);
-    return { ...judged, detail: { property: name, isBroken: Boolean(broken) } };
+    return {
+      ...judged,
+      detail: { property: name, isBroken: Boolean(broken), ...(broken && { finding: broken.finding }) },
+    };
   };
 
 function assumesMaxDelay(subject: Subject): boolean {

@@ -1,6 +1,5 @@
 /** The broken properties of a story, each with the steps that broke it and a reason in a few words. */
 import { detailOf, fieldOf, isLocal } from "../../../events/typed.ts";
-import { noStepNeeded } from "../describe-blame.ts";
 import { nodeAt } from "../trace/states.ts";
 import type { Violation } from "../trace/verdicts.ts";
 import { localText } from "../trace/words.ts";
@@ -19,7 +18,7 @@ export function breachOf(
   markOf: ReadonlyMap<number, Mark>,
 ): Breach[] {
   const { name, isAtEnd, event } = violation;
-  const proof = isAtEnd && violation.reason.includes(noStepNeeded) ? [] : violation.proof;
+  const proof = isAtEnd && violation.blamesNoStep ? [] : violation.proof;
   const marks = proof.flatMap((id) => markOf.get(id) ?? []);
   const events = proof.flatMap((id) => eventLog.event(id) ?? []).toReversed();
   if (!isAtEnd && events.length === 0) return [];

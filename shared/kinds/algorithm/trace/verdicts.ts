@@ -6,16 +6,13 @@ import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { detailOf, isLab, isLocal } from "../../../events/typed.ts";
 import { algorithmIn } from "./session.ts";
+import { findingIn, type PropertyFinding } from "../../../events/finding.ts";
 
 const isVerdict = (event: RecordedEvent): boolean => isLab(event, "property-broken", "property-held");
 
 /** A broken property. */
-export interface Violation {
+export interface Violation extends PropertyFinding {
   readonly name: string;
-  /** False when the property has thrown. */
-  readonly isFalse: boolean;
-  /** How all nodes stood: "A: inside; B: inside; C: idle." Or else the sentence of the mistake. */
-  readonly reason: string;
   /** Ids of the steps without which it would hold. */
   readonly proof: readonly number[];
   /** True for a property of the end of a run. The others are broken by one step: the first of the proof. */
@@ -41,14 +38,11 @@ export function violationsIn(eventLog: EventLog): Violation[] {
   const info = algorithmIn(eventLog);
   if (info === null) return [];
   const all = verdictsIn(eventLog, "property-broken").map((event): Violation => {
-    const { name = "a property", text: whole = "", proof = [] } = detailOf(event, "property-broken");
+    const detail = detailOf(event, "property-broken");
+    const { name = "a property", proof = [] } = detail;
     const isAtEnd = !info.always.includes(name);
     const at = (isAtEnd ? undefined : eventLog.event(proof[0] ?? 0)?.at) ?? event.at;
-    const opening = [".", " at the end."]
-      .map((end) => `"${name}" is false${end}`)
-      .find((each) => whole.startsWith(each));
-    const reason = whole.slice(opening?.length ?? 0).trim();
-    return { name, isFalse: opening !== undefined, reason, proof, isAtEnd, at, event };
+    return { ...findingIn(detail), name, proof, isAtEnd, at, event };
   });
   return [...Map.groupBy(all, ({ name }) => name).values()]
     .map(([first]) => first!)

@@ -71,6 +71,12 @@ it("records a broken property once, with its proof", async () => {
   expect(broken.map(({ detail }) => detail!["text"])).toEqual([
     '"one primary" is false. A: primary; B: primary.',
   ]);
+  expect(broken[0]!.detail!["finding"]).toEqual({
+    isFalse: true,
+    isFalseAtEnd: false,
+    blamesNoStep: false,
+    reason: "A: primary; B: primary.",
+  });
   const [cause] = broken[0]!.detail!["proof"] as number[];
   expect(lab.recorded().find(({ id }) => id === cause)).toMatchObject({ node: "B", name: "label" });
 });

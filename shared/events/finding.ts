@@ -1,0 +1,26 @@
+/** The field `finding` of a broken property of an algorithm: the facts that its text states. */
+import { oldFinding } from "../old-sentences.ts";
+import { boolean, optional, text } from "./schema.ts";
+import { whole } from "./variants.ts";
+
+export type PropertyFinding = {
+  /** False when the property has thrown. */
+  readonly isFalse: boolean;
+  /** It is false, and one of those under `atEnd`. */
+  readonly isFalseAtEnd: boolean;
+  /** No single step has made it false, so the proof has only the last step of each node. */
+  readonly blamesNoStep: boolean;
+  /** How all nodes stood: "A: inside; B: inside; C: idle." Or else the sentence of the mistake. */
+  readonly reason: string;
+};
+
+export const finding = optional(
+  whole({ isFalse: boolean, isFalseAtEnd: boolean, blamesNoStep: boolean, reason: text }),
+);
+
+/** The finding in the detail of an event "property-broken", of any release. */
+export const findingIn = (detail: {
+  readonly name?: string | undefined;
+  readonly text?: string | undefined;
+  readonly finding?: PropertyFinding | undefined;
+}): PropertyFinding => detail.finding ?? oldFinding(detail.name ?? "", detail.text ?? "");
