@@ -35,7 +35,7 @@ export interface Decision {
   readonly reason: string;
   /**
    * Equal in two runs where the same node decides the same about the same thing, for the same reason. It has no times,
-   * and no ids of events, messages or requests.
+   * and no ids of events, messages or requests. It is made of recorded values, because the words shorten them.
    */
   readonly signature: string;
   /** Whether it ends a request, with a quorum that is reached or missed or with a commit, or ends an election. */

@@ -8,6 +8,7 @@ import { naturalOrder } from "../../../trace/event-log.ts";
 import type { Version } from "../register.ts";
 import { type Decided, decided as decidedField } from "./names.ts";
 import { tagText } from "./tags.ts";
+import { signatureOf } from "./signature.ts";
 
 type Wording = Omit<Decision, "kind" | "event" | "signature">;
 type Answer = Version & { readonly node: string };
@@ -129,7 +130,7 @@ export function registerDecisionsIn(step: readonly RecordedEvent[]): Decision[] 
     const decided = recorded === undefined ? undefined : decidedField.read(recorded);
     if (decided === undefined) return [];
     const wording = wordingOf(decided, event);
-    const signature = [event.node, event.key, wording.action, wording.reason].join("|");
+    const signature = signatureOf(decided, event);
     return {
       ...wording,
       kind: decided.kind,

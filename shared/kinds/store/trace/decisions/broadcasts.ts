@@ -13,8 +13,10 @@ export function broadcastDecisions(eventLog: EventLog, step: readonly RecordedEv
     const verdict = verdictOf(eventLog, event, step);
     if (verdict === null) return [];
     const compared = tableOf(eventLog, event);
-    const { text, origin } = detailOf(event, "held", "delivered", "BROADCAST");
-    const signature = JSON.stringify([verdict.kind, event.node, origin, text, verdict.reason]);
+    const { text, origin, number } = detailOf(event, "held", "delivered", "BROADCAST");
+    const { order } = detailOf(event, "delivered");
+    const grounds = detailOf(event, "held").waitsFor ?? (order === "fifo" ? number === 1 : (order ?? number));
+    const signature = JSON.stringify([verdict.kind, event.node, origin, text, grounds]);
     return { ...verdict, event, signature, ...(compared && { compared }) };
   });
 }

@@ -34,7 +34,8 @@ export function quorumDecisions(eventLog: EventLog, step: readonly RecordedEvent
     if (reason === null) return [];
     const kind = error === undefined ? "quorum-reached" : "quorum-missed";
     const action = error === undefined ? `answers ${answerOf(event)}` : `fails the ${nounOf(event)}`;
-    const signature = JSON.stringify([kind, event.node, askedFor(eventLog, event), action, reason]);
+    const facts = [error ?? valuesOf(event)?.toSorted(), ...groundsOf(count, error)];
+    const signature = JSON.stringify([kind, event.node, askedFor(eventLog, event), ...facts]);
     return { kind, event, action, reason, signature, ends: "request", compared: tableOf(count) };
   });
 }
@@ -69,10 +70,25 @@ function askedFor(eventLog: EventLog, { op, key, request }: RecordedEvent): unkn
   return [op, key, value ?? digest];
 }
 
+/** The parts of the count that have decided, for a signature. */
+function groundsOf(count: Count, error: string | undefined): unknown[] {
+  const { needed, answered, standIns, silent, unavailable, holdersNeeded, isBeforeWrite } = count;
+  if (error === "not_yet") return [];
+  if (error === undefined || isBeforeWrite) return [needed, answered, standIns, holdersNeeded > 0];
+  if (error !== "timed_out") return [needed, holdersNeeded, unavailable];
+  return answered.length < needed ? [needed, answered, standIns, silent] : [holdersNeeded || silent];
+}
+
+/** What a read has returned. */
+const valuesOf = (event: RecordedEvent): readonly string[] | undefined =>
+  event.op === "get"
+    ? (detailOf(event, "reply", "FORWARD_REPLY").values ?? detailOf(event, "reply").digests)
+    : undefined;
+
 /** "ok" for a write, and the values for a read. */
 function answerOf(event: RecordedEvent): string {
   if (event.op !== "get") return "ok";
-  const values = detailOf(event, "reply", "FORWARD_REPLY").values ?? detailOf(event, "reply").digests;
+  const values = valuesOf(event);
   if (values === undefined) return "the read";
   if (values.length === 0) return "that there is no value";
   return values.length > 3 ? `with ${values.length} values` : listed(values.toSorted().map(quoted));
@@ -151,6 +167,6 @@ function forwardFailed(
   if (last?.type !== "send" || last.name !== "FORWARD") return null;
   const action = `fails the ${nounOf(reply)}`;
   const reason = `it has forwarded it to ${last.peer}, whose answer has not come in time`;
-  const signature = JSON.stringify(["forward-failed", node, askedFor(eventLog, reply), reason]);
+  const signature = JSON.stringify(["forward-failed", node, askedFor(eventLog, reply), last.peer]);
   return { kind: "forward-failed", event: reply, action, reason, signature, ends: "request" };
 }

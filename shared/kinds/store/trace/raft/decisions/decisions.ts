@@ -24,6 +24,7 @@ import {
 } from "./entries.ts";
 import { confirmedWording, failedWording, localReadWording, proposedAgainWording } from "./requests.ts";
 import type { Wording } from "./wording.ts";
+import { factsOf } from "./signature.ts";
 
 /** The weightiest comes first. */
 const kindsByWeight: readonly Decided["kind"][] = [
@@ -105,10 +106,8 @@ function decisionOf(decided: Decided, event: RecordedEvent): Decision {
   // Most clusters have only group 0, so it is not named. A reply is about its key, whichever group has it.
   const group = event.name === "reply" ? 0 : numberIn(event, "group");
   const action = group === 0 ? wording.action : `${wording.action} in group ${group}`;
-  // The words about a vote or an entry do not always have its term.
-  const term = "entries" in decided ? decided.entries.term : "asking" in decided ? decided.asking.term : "";
   const key = event.name === "reply" ? event.key : "";
-  const signature = [event.node, action, wording.reason, term, key].join("|");
+  const signature = JSON.stringify([wording.kind, event.node, key, group, ...factsOf(decided)]);
   const weight = kindsByWeight.length - kindsByWeight.indexOf(decided.kind);
   return { ...wording, event, action, signature, weight };
 }

@@ -88,7 +88,7 @@ export function resentWording({ to, entries, refused }: Decided<"entries-resent"
   };
 }
 
-const holdersOf = (matches: Matches, index: number): string[] =>
+export const holdersOf = (matches: Matches, index: number): string[] =>
   matches.flatMap(([member, match]) => (match >= index ? member : []));
 
 function comparedMatches(matches: Matches, index: number): Compared {
