@@ -28,12 +28,16 @@ export interface Action {
   readonly title: string;
   /** The title in a menu of the target. */
   readonly label: string;
+  /** One word for a button, where the label is longer. */
+  readonly verb?: string;
   /** The group in a context menu. An action with null is only in the lab bar and the palette. */
   readonly group: "run" | "network" | "clock" | "end" | null;
   readonly keys?: string;
   /** More words by which the palette finds the action. */
   readonly keywords?: string;
   readonly isDanger?: boolean;
+  /** True when it causes no fault: it ends one, or adds a node. */
+  readonly isHarmless?: boolean;
   /** The question before an action that cannot be undone. */
   readonly ask?: { readonly title: string; readonly text: string; readonly confirm: string };
   /**
@@ -46,6 +50,8 @@ export interface Action {
   readonly note?: string;
   readonly calls: readonly Call[];
 }
+
+export const isResume = ({ calls }: Action): boolean => calls[0]?.command === "node.resume";
 
 /** The part of the lab's state that decides which actions are possible. */
 export interface Lab extends Pick<LabState, "nodes" | "links" | "isSimulated" | "joined"> {
@@ -169,6 +175,7 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
       id: "node.kill",
       title: `Kill ${node}`,
       label: lab.isSimulated ? "Kill" : "Kill (SIGKILL)",
+      verb: "Kill",
       group: "run",
       keys: "K",
       keywords: "sigkill crash",
@@ -183,6 +190,7 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
       group: "run",
       keys: "P",
       keywords: "sigstop sigcont freeze resume",
+      isHarmless: isPaused,
       problem: isPaused || status === "running" ? null : `${node} is ${status}, so it cannot be paused.`,
       calls: [{ command: isPaused ? "node.resume" : "node.pause", params: { node } }],
     },
@@ -202,6 +210,7 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
       group: "run",
       keys: "R",
       keywords: "start again restart",
+      isHarmless: !hasProcess,
       problem: status === "starting" ? `${node} is starting already.` : null,
       calls: [{ command: "node.restart", params: { node, clock: "keep" } }],
     },
@@ -223,6 +232,7 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
       id: "fault.cut",
       title: `Isolate ${node}`,
       label: "Isolate from all others",
+      verb: "Isolate",
       group: "network",
       keys: "X",
       keywords: "partition cut off block",
@@ -233,8 +243,10 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
       id: "node.reconnect",
       title: `Reconnect ${node}`,
       label: "Reconnect to all others",
+      verb: "Reconnect",
       group: "network",
       keywords: "heal unblock mend links",
+      isHarmless: true,
       problem: cut.length > 0 ? null : `No link of ${node} is cut.`,
       calls: cut.length === 0 ? [] : [setAll(cut, { blocked: false })],
     },
@@ -355,6 +367,7 @@ function linkActions(a: string, b: string, lab: Lab): readonly Action[] {
       label: "Reconnect",
       group: "network",
       keywords: "heal unblock mend",
+      isHarmless: true,
       problem: there.blocked || back.blocked ? null : isOpen,
       calls: [setAll(bothWays, { blocked: false })],
     },
@@ -369,6 +382,7 @@ function linkActions(a: string, b: string, lab: Lab): readonly Action[] {
         : "End latency, loss, duplication and reordering",
       group: "network",
       keywords: "mend reset",
+      isHarmless: true,
       problem: isImpaired(there) || isImpaired(back) ? null : "The link is neither slow nor lossy.",
       calls: [setAll(bothWays, unimpaired)],
     },
@@ -385,6 +399,7 @@ function networkActions(lab: Lab): readonly Action[] {
       label: "Add a node",
       group: "run",
       keywords: "join grow",
+      isHarmless: true,
       problem: null,
       calls: [{ command: "node.add", params: {} }],
     },
@@ -433,6 +448,7 @@ function healActions({ nodes, links, brokenDisks = [] }: Lab): readonly Action[]
       group: "network",
       keys: "H",
       keywords: "unblock mend reconnect",
+      isHarmless: true,
       problem: network.length > 0 ? null : "No link is cut, slow or lossy.",
       calls: [heal],
     },
@@ -442,6 +458,7 @@ function healActions({ nodes, links, brokenDisks = [] }: Lab): readonly Action[]
       label: "Reconnect cut links, keep latency and loss",
       group: null,
       keywords: "unblock mend",
+      isHarmless: true,
       problem: isCut ? null : "No link is cut.",
       calls: [{ command: "partition.heal", params: {} }],
     },
@@ -451,6 +468,7 @@ function healActions({ nodes, links, brokenDisks = [] }: Lab): readonly Action[]
       label: "Heal everything: network and disks",
       group: "network",
       keywords: "mend reset links latency loss",
+      isHarmless: true,
       problem: network.length + disks.length > 0 ? null : (left ?? "No link and no disk has a fault."),
       ...(left !== null && { note: left }),
       calls: [...network, ...disks],

@@ -63,6 +63,7 @@ interface DiskAction {
   readonly keywords: string;
   /** True for faults, because only the disk of a running process can fail. */
   readonly needsProcess: boolean;
+  readonly isHarmless?: boolean;
   readonly group: "fault" | "power" | "keep";
   /** Why a joined cluster would refuse it. */
   readonly refusal: (state: LabStore) => string | null;
@@ -77,6 +78,7 @@ function diskActions(node: string): readonly DiskAction[] {
     title: each.label.replace("its", `${node}’s`),
     keywords: `disk storage ${each.keywords}`,
     needsProcess: true,
+    isHarmless: each.fault.kind === "heal",
     group,
     refusal: ({ lab }) => refusalOfDiskFault(lab, node, each.fault),
     run: () => breakDisk(node, each),
@@ -107,6 +109,7 @@ function fileActions(node: string): readonly DiskAction[] {
       label: "Keep a copy of its directory",
       title: `Keep a copy of ${node}’s directory`,
       keywords: "disk storage backup",
+      isHarmless: true,
       needsProcess: false,
       group: "keep",
       refusal: ({ lab }) => refusalOf(lab, ["disk.copy"], node),
@@ -127,6 +130,7 @@ function fileActions(node: string): readonly DiskAction[] {
       label: "Show its storage",
       title: `Show the storage of ${node}`,
       keywords: "log records snapshots disk",
+      isHarmless: true,
       needsProcess: false,
       group: "keep",
       refusal: () => null,
@@ -139,12 +143,13 @@ function fileActions(node: string): readonly DiskAction[] {
  * The same actions for the palette. Showing a node's storage changes nothing, so it is also possible in a recording.
  */
 export function storageOfNode(node: string): readonly WindowCommand[] {
-  return diskActions(node).map(({ id, title, keywords, needsProcess, refusal, run }) => ({
+  return diskActions(node).map(({ id, title, keywords, needsProcess, isHarmless, refusal, run }) => ({
     id: `${id}.${node}`,
     title,
     group: id === "show.storage" ? "View" : "Faults",
     keywords,
     needs: ["storage"],
+    harms: () => isHarmless !== true,
     ...(id === "show.storage" ? {} : { live: true }),
     refusal,
     ...(needsProcess ? { enabled: isRunning(node) } : {}),

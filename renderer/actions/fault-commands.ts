@@ -37,12 +37,13 @@ export async function undoInLab(): Promise<void> {
 }
 
 /** What a command takes over from its action, whatever the target is. */
-const commandFor = ({ id, title, keywords, calls }: Action) => ({
+const commandFor = ({ id, title, keywords, calls, isHarmless }: Action) => ({
   id,
   title,
   group: "Faults" as const,
   ...(keywords !== undefined && { keywords }),
   live: true as const,
+  harms: () => isHarmless !== true,
   needs: needsOf({ calls }),
 });
 
@@ -66,6 +67,7 @@ function onSelected(id: string, ...kinds: readonly Chosen[]): WindowCommand {
     ...commandFor(declared),
     ...offering(declared, actionNow),
     title: (state) => (actionNow(state) ?? declared).title,
+    harms: (state) => (actionNow(state) ?? declared).isHarmless !== true,
     // Nobody is asked to select a node for an action that no node allows.
     refusal: (state) => (actionNow(state) ?? find(example, labOf(state), id))?.refusal ?? null,
     async run(state) {

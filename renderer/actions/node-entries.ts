@@ -6,6 +6,7 @@ import { colourOf } from "../base/colours.ts";
 import { labAtChoice } from "../base/demonstration.ts";
 import { labStore } from "../base/store.ts";
 import type { MenuEntry, MenuItem } from "../base/ui/menu.tsx";
+import { isResume } from "./actions.ts";
 
 type Part = Omit<MenuItem, "label"> | { readonly entries: readonly MenuEntry[] };
 
@@ -23,7 +24,7 @@ export const actionOnEachNode = (id: string): MenuEntry[] =>
   forEachNode(({ id: node }) => {
     const action = actionOf({ kind: "node", node }, id);
     return {
-      ...(action.label === "Resume" && { label: action.title }),
+      ...(isResume(action) && { label: action.title }),
       disabled: action.problem !== null,
       problem: action.refusal,
       run: () => void perform(action),

@@ -72,6 +72,8 @@ export interface WindowCommand extends Needing {
   readonly everywhere?: boolean;
   /** True for commands that are only useful with a key, so that the palette leaves them out. */
   readonly keyOnly?: boolean;
+  /** Whether it breaks or deletes something. The palette then puts it first only for a word that names it. */
+  harms?(state: LabStore): boolean;
   enabled?(state: LabStore): boolean;
   /** False while the command would only explain what is missing. Its key does that, and the menu bar greys it out. */
   ready?(state: LabStore): boolean;

@@ -2,7 +2,7 @@
 import { useCallback, useRef } from "react";
 import { standingFaults } from "../../shared/trace/faults/in-force.ts";
 import { actionOf, perform } from "../actions/act.ts";
-import type { Action } from "../actions/actions.ts";
+import { type Action, isResume } from "../actions/actions.ts";
 import { openForm } from "../actions/disk-commands.ts";
 import { selectedNode } from "../actions/fault-commands.ts";
 import { choiceMoment, choiceProblem } from "../base/demonstration.ts";
@@ -81,7 +81,7 @@ export function NodeButton({ id }: { readonly id: keyof typeof labels }) {
   const action = node === null ? null : actionOf({ kind: "node", node }, id);
   return (
     <ActOrChoose
-      label={action?.label === "Resume" ? action.label : labels[id]}
+      label={action !== null && isResume(action) ? action.label : labels[id]}
       action={action?.problem === null ? action : null}
       refusal={commonProblem(actionOnEachNode(id))}
       entries={() => [

@@ -149,7 +149,7 @@ function ActionButton({ action }: { readonly action: Action }) {
       problem={refusal}
       onClick={() => void perform(action)}
     >
-      {title.split(" ")[0]}
+      {action.verb ?? action.label}
     </Button>
   );
   if (refusal !== undefined) return button;

@@ -35,6 +35,7 @@ export const listKeys = (more: Partial<Record<Verb, KeyText[]>> = {}): Omit<Wind
     id: "drop",
     title: "Drop the message that is pointed at",
     keys: [...(more.drop ?? []), "Delete", "Backspace"],
+    harms: () => true,
     run: () => pressBeside("drop"),
   },
   {

@@ -1,13 +1,21 @@
 /** The commands that the palette and the search field offer. */
 import { allCommands, isEnabled, titleOf, type WindowCommand } from "../../base/commands.ts";
-import { labStore } from "../../base/store.ts";
+import { type LabStore, labStore } from "../../base/store.ts";
 
 export interface Offer {
   readonly command: WindowCommand;
   readonly title: string;
+  readonly isHarmful: boolean;
   /** Why the lab would refuse it. */
   readonly refusal?: string | null | undefined;
 }
+
+export const offerOf = (command: WindowCommand, state: LabStore): Offer => ({
+  command,
+  title: titleOf(command, state),
+  isHarmful: command.harms?.(state) === true,
+  refusal: command.refusal?.(state),
+});
 
 /**
  * The commands that can run now. Callers keep the list while a person types, because commands that move would be chosen
@@ -17,16 +25,10 @@ export function offersNow(): readonly Offer[] {
   const state = labStore.getState();
   return allCommands()
     .filter((command) => command.keyOnly !== true && isEnabled(command, state))
-    .map((command) => ({ command, title: titleOf(command, state), refusal: command.refusal?.(state) }));
+    .map((command) => offerOf(command, state));
 }
 
 const wordsOf = (text: string): string[] => text.toLowerCase().split(/\s+/).filter(Boolean);
-
-const mends = /^(Heal|Reconnect|Resume|Start(?! an)|Keep) /;
-const destroys = /^(Remove|Delete|Drop|Restart|Restore) /;
-
-const isHarmful = ({ command, title }: Offer): boolean =>
-  command.group === "Faults" ? !mends.test(title) : destroys.test(title);
 
 /** These name a fault wherever they stand in its title or among its keywords. */
 const faultWords = wordsOf(
@@ -49,7 +51,7 @@ export function ranked(offers: readonly Offer[], typed: string): readonly Offer[
   const isBegun = (name: string) => words.some((word) => word.length >= 3 && name.startsWith(word));
   const doubtOf = (offer: Offer): number => {
     const names = namesOf(offer, words);
-    if (!isHarmful(offer) || names.some((name) => words.includes(name))) return 0;
+    if (!offer.isHarmful || names.some((name) => words.includes(name))) return 0;
     return names.some(isBegun) ? 1 : 2;
   };
   const hits = offers

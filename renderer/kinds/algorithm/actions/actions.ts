@@ -167,6 +167,7 @@ export function algorithmCommandsOf(node: string): WindowCommand[] {
       id: `algorithm.act.${action.id}.${index}.${node}`,
       title: titleOf(action, node, choice?.label ?? ""),
       group: action.isFault ? "Faults" : "Cluster",
+      harms: () => action.isFault,
       keywords: action.isFault ? action.title : "action algorithm",
       live: true,
       refusal: () => problemOf(action, node),

@@ -55,6 +55,7 @@ const others: readonly Declared[] = [
     id: "clear",
     title: "Remove all steps",
     keywords: "reset start again",
+    harms: () => true,
     run: () => replaceSteps({ steps: [], position: 0, exact: undefined }, hand().steps.length),
   },
   {

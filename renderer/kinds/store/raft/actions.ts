@@ -128,6 +128,7 @@ function commandsOf(actionsOf: (group: RaftGroup) => readonly Action[]): WindowC
       id,
       title: () => now().title,
       group: "Faults",
+      harms: () => true,
       keywords: common.keywords,
       live: true,
       needs: ["raft"],

@@ -1,10 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { ranked } from "../../../../renderer/shell/search/offers.ts";
+import { offerOf, ranked } from "../../../../renderer/shell/search/offers.ts";
 import { clusterCommands } from "../../../../renderer/controls/cluster-commands.ts";
 import { faultCommands, faultsOfNode } from "../../../../renderer/actions/fault-commands.ts";
 import { sessionCommands } from "../../../../renderer/session/session-commands.ts";
 import { viewCommands } from "../../../../renderer/shell/view-commands.ts";
-import { titleOf } from "../../../../renderer/base/commands.ts";
 import { labStore } from "../../../../renderer/base/store.ts";
 import { storageOfNode } from "../../../../renderer/actions/disk-commands.ts";
 import { noteCommands } from "../../../../renderer/timeline/notes.ts";
@@ -25,7 +24,7 @@ const commands = [
 ];
 const state = labStore.getState();
 
-const offers = commands.map((command) => ({ command, title: titleOf(command, state) }));
+const offers = commands.map((command) => offerOf(command, state));
 const firstFor = (typed: string) => ranked(offers, typed)[0]?.command.id;
 
 describe("what the palette offers first", () => {
@@ -64,6 +63,15 @@ describe("what the palette offers first", () => {
       return isFault && !(typed.length >= 3 && naming.some((word) => word.startsWith(typed)));
     });
     expect(traps).toEqual([]);
+  });
+
+  it.each([
+    ["node.kill", "Keep it down", []],
+    ["node.restart-without-clock", "Start what is down", []],
+    ["fault.heal", "Mend what is down", ["fault.heal"]],
+  ])("does not take the harm of %s from its title", (id, title, listed) => {
+    const reworded = offerOf({ ...commands.find((each) => each.id === id)!, title }, state);
+    expect(ranked([reworded], "down").map(({ command }) => command.id)).toEqual(listed);
   });
 
   it("is each command for its own title", () => {
