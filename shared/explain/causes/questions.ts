@@ -35,7 +35,7 @@ function questionsOf(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] 
   const own = explainerOf(inquiry.eventLog).questions(inquiry, event);
   if (event.type !== "lost" || !readerOf(inquiry.eventLog).seesInside) return own;
   return [
-    ...own.filter(({ kind }) => kind.endsWith(" request")),
+    ...own.filter(({ kind }) => kind === "failed request" || kind === "waiting request"),
     ...ask("lost message", () => explainLoss(inquiry, event)),
   ];
 }

@@ -11,6 +11,7 @@ export interface BlindSpot {
   /** As in the event "limited". Absent when events of any sort may be missing. */
   readonly what?: string;
   readonly why: string;
+  readonly isUnknownSender?: true;
 }
 
 /** The lab may search so long for the sender of some bytes before it says that it has found none. */
@@ -25,7 +26,8 @@ function limitsIn({ events }: Recording): BlindSpot[] {
     const { what, kind, isOver } = detail;
     const ever = { to: Infinity, what: "messages" };
     if (kind === "bypass") return { ...ever, from: -Infinity, why: "nodes talk past the lab" };
-    if (kind === "unknown-sender") return { ...ever, from: at - searchMs, why: unknownSender };
+    if (kind === "unknown-sender")
+      return { ...ever, from: at - searchMs, why: unknownSender, isUnknownSender: true };
     if (name !== "limited" || isOver === true || typeof what !== "string") return [];
     const end = notices.slice(index).find((each) => each.detail?.["what"] === what && each.detail["isOver"]);
     const why = `the recording is limited (${what})`;
@@ -75,11 +77,11 @@ export const blindSpotsIn = (recording: Recording): BlindSpot[] => [
 /** The lab stops the bytes of an unknown sender while any link into their target is cut. So then none is missed. */
 export function isHarmless(
   recording: Recording,
-  { why }: BlindSpot,
+  { isUnknownSender }: BlindSpot,
   from: RecordedEvent | undefined,
   to: RecordedEvent | undefined,
 ): boolean {
-  if (why !== unknownSender || from === undefined || to === undefined) return false;
+  if (!isUnknownSender || from === undefined || to === undefined) return false;
   const nodes = [...recording.lanes.keys()];
   return nodes.every((target) =>
     nodes.some((other) => lasts(changesOfLink(recording, other, target), (by) => by.length > 0, from, to)),

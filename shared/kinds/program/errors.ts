@@ -32,15 +32,25 @@ export const errorBody = (name: ErrorName, text: string): Body => ({
 
 const textLengthMax = 200;
 
-/** The meaning of a reply of the type "error". A code that is unknown or missing is indefinite. */
-export function failureOf({ code, text = null }: Body): Failure {
-  const name = errorNames.find((name) => protocolErrors[name].code === code);
+const nameOf = ({ code }: Body): keyof typeof protocolErrors | undefined =>
+  errorNames.find((name) => protocolErrors[name].code === code);
+
+/** "error 14 (abort)", and the text of the reply. */
+export function describeErrorReply(body: Body): string {
+  const { code, text = null } = body;
+  const name = nameOf(body);
   const error = code === undefined ? "an error without a code" : `error ${inShort(code)}`;
   const said = text === null || text === "" ? "" : `: ${inShort(text, textLengthMax)}`;
+  return `${error}${name === undefined ? "" : ` (${name})`}${said}`;
+}
+
+/** The meaning of a reply of the type "error". A code that is unknown or missing is indefinite. */
+export function failureOf(body: Body): Failure {
+  const name = nameOf(body);
   return {
     ok: false,
     definite: name !== undefined && protocolErrors[name].definite,
     code: name ?? "unknown-error",
-    message: `The node answered with ${error}${name === undefined ? "" : ` (${name})`}${said}.`,
+    message: `The node answered with ${describeErrorReply(body)}.`,
   };
 }

@@ -56,9 +56,11 @@ export function leftOutSentences(
   ];
 }
 
-export const cutSentence = (count: number): string =>
-  `The diagram is cut here: ${count.toLocaleString("en")} more ${count === 1 ? "event does" : "events do"} not fit.`;
+const notFitting = (count: number): string =>
+  `${count.toLocaleString("en")} more ${count === 1 ? "event does" : "events do"} not fit`;
+
+export const cutSentence = (count: number): string => `The diagram is cut here: ${notFitting(count)}.`;
 
 /** For the person who exports. */
 export const cutWarning = (count: number): string =>
-  `${cutSentence(count).replace(" here", "")} Export a shorter time, one key or one request.`;
+  `The diagram is cut: ${notFitting(count)}. Export a shorter time, one key or one request.`;

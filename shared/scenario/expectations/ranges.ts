@@ -10,6 +10,8 @@ export interface Range {
   readonly most: number;
   /** "exactly 2", "at least 1", "2 to 5". */
   readonly text: string;
+  /** The text names a share, and not a count. */
+  readonly isShare?: true;
 }
 
 /** What was asked for; where nothing was said, at least `usual`. */
@@ -29,6 +31,7 @@ export function rangeOf(numbers: Numbers, usual = 1): Range {
 export const rangeOfShare = (share: number, total: number): Range => ({
   least: Number((share * total).toFixed(6)),
   most: Infinity,
+  isShare: true,
   text: share === 1 ? "all" : `at least ${Number((share * 100).toFixed(4))} % of the`,
 });
 
@@ -42,7 +45,8 @@ export function verdictOn(range: Range, count: number, more = 0): "holds" | "vio
 }
 
 /** One speaks of such a number as of one thing: "no put stays", "exactly 1 put stays", but "at least 2 puts stay". */
-export const isSingular = ({ most, text }: Range) => most === 0 || text.endsWith(" 1");
+export const isSingular = ({ least, most, isShare }: Range): boolean =>
+  most <= 1 || (most === Infinity && least === 1 && !isShare);
 
 /** "no put", "exactly 1 put", "at least 2 puts". `many` where an s is not enough. */
 export const amountOf = (range: Range, one: string, many = `${one}s`) =>

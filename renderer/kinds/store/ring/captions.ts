@@ -1,7 +1,7 @@
 /** The words of the ring: in its middle, below it and above it. */
 import { groupedCount, plural } from "../../../base/format.ts";
 import { shortName } from "../../../base/nodes.ts";
-import { nodesInOrder, nodesLabel } from "../../../../shared/trace/faults/labels.ts";
+import { nodesInOrder, nodesLabel, statusLabel } from "../../../../shared/trace/faults/labels.ts";
 import { ownersOn } from "../../../../shared/kinds/store/ring/arcs.ts";
 import {
   describeChange,
@@ -110,7 +110,7 @@ const pairsMax = 3;
 function describeHints(hints: KeyTopic["hints"], down: RingSubject["down"], isBrief: boolean): string {
   const held = [...Map.groupBy(hints, ({ holder }) => holder)].map(
     ([holder, own]) =>
-      `${holder}${down.has(holder) ? ` (${down.get(holder)})` : ""} holds ${own.length === 1 ? "a hint" : "hints"} for ${nodesLabel(own.map(({ target }) => target))}`,
+      `${holder}${down.has(holder) ? ` (${statusLabel(down.get(holder)!)})` : ""} holds ${own.length === 1 ? "a hint" : "hints"} for ${nodesLabel(own.map(({ target }) => target))}`,
   );
   if (!isBrief || held.length === 1) return held.join("; ");
   if (hints.length > pairsMax) return `${held.length} nodes hold ${hints.length} hints`;
@@ -120,9 +120,10 @@ function describeHints(hints: KeyTopic["hints"], down: RingSubject["down"], isBr
 /** Which owners do not run, and who holds hints. Null when there is nothing to say. */
 function troubleOf({ steps, hints }: KeyTopic, down: RingSubject["down"], isBrief = false): string | null {
   const absent = ownersOn(steps).filter((node) => down.has(node));
+  const status = down.get(absent[0] ?? "");
   const parts = [
     absent.length === 1 &&
-      `Owner ${absent[0]} is ${down.get(absent[0]!)!.replace(/.*failed|crashed/, "down")}`,
+      `Owner ${absent[0]} is ${status === "failed" || status === "leave failed" ? "down" : status}`,
     absent.length > 1 && `Owners down: ${nodesLabel(absent)}`,
     hints.length > 0 && describeHints(hints, down, isBrief),
   ].filter((part) => part !== false);

@@ -6,6 +6,7 @@ import { useRingColours } from "./ring-drawing.tsx";
 import type { RingSubject } from "./subject.ts";
 import { percent } from "../../../../shared/text/phrases.ts";
 import styles from "./ring.module.css";
+import { statusLabel } from "../../../../shared/trace/faults/labels.ts";
 
 export function NodeShares(props: {
   readonly subject: RingSubject;
@@ -33,7 +34,8 @@ export function NodeShares(props: {
               onClick={() => select({ kind: "node", node })}
             >
               <span>
-                {node} {down.has(node) && <span className={styles["dead"]}>{down.get(node)}</span>}
+                {node}{" "}
+                {down.has(node) && <span className={styles["dead"]}>{statusLabel(down.get(node)!)}</span>}
               </span>{" "}
               <span className={styles["track"]}>
                 <span

@@ -1,5 +1,4 @@
 /** What the ring is about at the moment: its nodes, the walk from a key, or a join or leave. */
-import { statusLabel } from "../../../../shared/trace/faults/labels.ts";
 import type { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { RingChange } from "./change.ts";
 import { type WalkStep, walk } from "../../../../shared/kinds/store/ring/arcs.ts";
@@ -142,7 +141,7 @@ export function ringSubject(
     ring,
     topic,
     shares,
-    down: new Map(halted.map(({ node, status }) => [node, statusLabel(status)])),
+    down: new Map(halted.map(({ node, status }) => [node, status])),
     active: active !== null && shares.has(active) ? active : null,
     dots: topic.kind === "change" ? topic.keys.drawn : dots,
     hasSampleDots: topic.kind === "change" ? topic.keys.isSample : positions.length === 0,

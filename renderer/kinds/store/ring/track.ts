@@ -15,6 +15,7 @@ import { roleIn } from "../../../../shared/kinds/store/trace/ring/words.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 import { short } from "../../../../shared/pictures/drawing/path.ts";
 import { type Band, bandsOfChange } from "../../../../shared/kinds/store/ring/change.ts";
+import { statusLabel } from "../../../../shared/trace/faults/labels.ts";
 
 export interface NodeDisc extends Disc {
   readonly node: string;
@@ -119,7 +120,7 @@ export function walkNotes(
     ...along.discs.flatMap((disc): Note[] => {
       const isStandIn = disc.look === "stand-in";
       if (disc.look === "down" || (isStandIn && down.has(disc.node)))
-        return [{ text: down.get(disc.node) ?? "", tone: "down", beside: disc }];
+        return [{ text: statusLabel(down.get(disc.node) ?? ""), tone: "down", beside: disc }];
       return isStandIn ? [{ text: "hint", tone: "plain", beside: disc }] : [];
     }),
   ];

@@ -17,7 +17,7 @@ import type { EventLog } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { isLocal } from "../../../events/typed.ts";
 import { reasonOf } from "../../../trace/words/words.ts";
-import { failureOf } from "../errors.ts";
+import { describeErrorReply } from "../errors.ts";
 import { serviceNames } from "../settings.ts";
 import type { Body } from "../types.ts";
 import { deliveredAfterLoss } from "./after-loss.ts";
@@ -65,7 +65,7 @@ export function describeReply(event: RecordedEvent, keys: readonly string[] = []
   // A text may quote JSON, whose quotes would be escaped.
   const { text = null } = body;
   const plain = { ...body, text: typeof text === "string" ? text.replaceAll('"', "") : text };
-  return failureOf(plain).message.replaceAll(/^The node answered with |\.$/g, "");
+  return describeErrorReply(plain);
 }
 
 const isService = (lane: string | undefined): boolean => serviceNames.some((name) => name === lane);

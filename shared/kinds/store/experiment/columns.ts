@@ -44,6 +44,7 @@ function quorumWords(scenario: Scenario) {
   return {
     copies: `N ${used("n")}`,
     quorum: `R ${used("r", reads)}, W ${used("w", writes)}`,
+    isStrict: used("sloppy") === "false",
     sloppy: { true: "sloppy quorum", false: "strict quorum" }[used("sloppy")] ?? "partly sloppy",
     others: [
       ...(requests.some(({ value }) => value.consistency === "causal") ? ["causal"] : []),
@@ -55,9 +56,7 @@ function quorumWords(scenario: Scenario) {
 function wholeLabel(scenario: Scenario): string {
   const words = quorumWords(scenario);
   if (words === null) return strongLabel;
-  return [words.quorum, ...(words.sloppy === "strict quorum" ? [] : [words.sloppy]), ...words.others].join(
-    ", ",
-  );
+  return [words.quorum, ...(words.isStrict ? [] : [words.sloppy]), ...words.others].join(", ");
 }
 
 function labelOf(scenario: Scenario, { change, pairs }: ReturnType<typeof parseChange>): string {
@@ -149,7 +148,8 @@ export function offerOf({ plan, scenario }: Planned): ExperimentOffer {
   const { n } = quorumOf(scenario.cluster);
   const majority = Math.floor(n / 2) + 1;
   const original = { change: "", label: wholeLabel(scenario) };
-  const eventual = original.label === strongLabel ? "consistency=eventual," : "";
+  const isStrong = eventualOf(scenario).length === 0;
+  const eventual = isStrong ? "consistency=eventual," : "";
   const { reads, preVote, electionTimeout } = strongSettingsOf(scenario.cluster.replication?.raft);
   const ofRaft = [
     `raft.reads=${reads === "index" ? "lease" : "index"}`,
@@ -164,7 +164,7 @@ export function offerOf({ plan, scenario }: Planned): ExperimentOffer {
     `${eventual}r=${majority},w=${majority}`,
     `${eventual}r=1,w=${n}`,
     `${eventual}r=${n},w=1`,
-    ...(original.label === strongLabel ? ofRaft : []),
+    ...(isStrong ? ofRaft : []),
   ];
   const seen = new Set([original.label]);
   const offered: Setting[] = [];

@@ -87,19 +87,23 @@ function seriesCell(runs: Runs, all: readonly Told[]): string {
   return inTurn(stretches, "not made");
 }
 
-/** "client 3's read of k at C". */
+/** "client 3's read of k at C". `place` numbers it among requests of the same name. */
 function nameOf(
   { left, short, quoted }: Runs,
   { call: { client, node, request }, origin }: CallRecord,
+  place?: number,
 ): string {
-  if (origin === undefined) return `the load of ${client}`;
+  const nth = place === undefined ? "" : ordinal(place);
+  const the = nth ? `the ${nth}` : "the";
+  const suffix = nth && ` (${nth})`;
+  if (origin === undefined) return `${the} load of ${client}`;
   const action = left.scenario.steps[origin.step]!.do[origin.action]!;
   if (action.name === "act" && typeof action.value.value === "string")
-    return `“${describeAction({ ...action, value: { ...action.value, value: short(action.value.value) } })}”`;
-  if (request.kind !== "data" || action.name !== request.op) return `“${describeAction(action)}”`;
+    return `“${describeAction({ ...action, value: { ...action.value, value: short(action.value.value) } })}”${suffix}`;
+  if (request.kind !== "data" || action.name !== request.op) return `“${describeAction(action)}”${suffix}`;
+  const what = `${verbOf(request.op)} of ${short(request.key)}${request.value === undefined ? "" : ` = ${quoted(request.value)}`} at ${node}`;
   // A name such as "reader" would only repeat the verb.
-  const who = /^(\p{Lu}|client \d)/u.test(client) ? `${client}'s` : "the";
-  return `${who} ${verbOf(request.op)} of ${short(request.key)}${request.value === undefined ? "" : ` = ${quoted(request.value)}`} at ${node}`;
+  return /^(\p{Lu}|client \d)/u.test(client) ? `${client}'s ${what}${suffix}` : `${the} ${what}`;
 }
 
 const pairingOf = ({ origin, call }: CallRecord): string => canonicalText(origin ?? call.client);
@@ -168,11 +172,6 @@ function requestTopic(runs: Runs, first: CallRecord, name: string, quorumName: Q
   });
 }
 
-const numbered = (name: string, place: number): string =>
-  name.startsWith("the ")
-    ? `the ${ordinal(place)} ${name.slice("the ".length)}`
-    : `${name} (${ordinal(place)})`;
-
 /** In the order of the lesson. Those with the same name are numbered. */
 export function requestTopics(runs: Runs, quorumName: QuorumName = () => null): Topic[] {
   const all = Map.groupBy([...runs.left.record.calls, ...runs.right.record.calls], pairingOf);
@@ -184,7 +183,7 @@ export function requestTopics(runs: Runs, quorumName: QuorumName = () => null): 
     return requestTopic(
       runs,
       first,
-      alike.length === 1 ? name : numbered(name, alike.indexOf(index) + 1),
+      alike.length === 1 ? name : nameOf(runs, first, alike.indexOf(index) + 1),
       quorumName,
     );
   });

@@ -113,10 +113,10 @@ function leadersIn(run: SettledRun, group: number, shown: number): Result<Leader
   };
 }
 
-function leadersSentence({ terms, isLedInEnd }: Leaders, where: string): string {
+function leadersSentence({ terms, isLedInEnd }: Leaders, group: string): string {
+  const where = group && ` of${group}`;
   if (!isLedInEnd) return `In the end, there is no leader${where}`;
-  if (terms.length === 1)
-    return `${terms[0]!.node} leads${where.replace(" of", "")} in term ${terms[0]!.term}`;
+  if (terms.length === 1) return `${terms[0]!.node} leads${group} in term ${terms[0]!.term}`;
   return inTurn(
     terms
       .slice(1)
@@ -141,7 +141,8 @@ function leadersCaveat({ record, eventLog }: SettledRun, { isLedInEnd }: Leaders
 export function leaderTopics(runs: Runs): Topic[] {
   const groups = inEither(runs, (run) => localsOf(run, "raft-role").map((event) => roleIn(event).group!));
   return groups.map((group) => {
-    const where = groups.length === 1 ? "" : ` of group ${group}`;
+    const named = groups.length === 1 ? "" : ` group ${group}`;
+    const where = named && ` of${named}`;
     const [left, right] = [winsIn(runs.left, group).value, winsIn(runs.right, group).value];
     const other = right.terms.findIndex((term, index) => !isSameJson(term, left.terms[index]));
     const shown = right.isLedInEnd ? other : -1;
@@ -153,7 +154,7 @@ export function leaderTopics(runs: Runs): Topic[] {
         [...terms.map(({ node, term }) => `${node} (term ${term})`), ...(isLedInEnd ? [] : ["none"])].join(
           " → ",
         ),
-      sentence: (leaders) => leadersSentence(leaders, where),
+      sentence: (leaders) => leadersSentence(leaders, named),
       instead: (leaders) => (leaders.isLedInEnd ? leadersSentence(leaders, "") : "there is none in the end"),
       sentenceAt: (event) =>
         `${event.node} ${roleIn(event).role === "leader" ? `becomes the leader${where} in term ${roleIn(event).term}` : "starts an election"}`,

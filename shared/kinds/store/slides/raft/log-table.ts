@@ -6,6 +6,9 @@ import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
 import { type Actor, isOfFirstGroup } from "./cast.ts";
 import { type Entries, entriesIn, entriesOf, type Entry } from "./entries.ts";
+import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
+import type { RequestId } from "../../../../ids.ts";
+import { detailOf } from "../../../../events/typed.ts";
 
 export interface Column {
   readonly first: number;
@@ -54,7 +57,7 @@ const writesMax = 4;
 export function logTableOf(options: LogsOptions, shot: Shot, cast: readonly Actor[]): LogTable {
   const entries = entriesIn(shot.eventLog);
   const all = shot.whole.size > shot.eventLog.size ? entriesIn(shot.whole).all : entries.all;
-  const chosen = options.indexes ?? writesOf(options, shot, all).map(({ index }) => index);
+  const chosen = options.indexes ?? writesOf(options, shot, shot.whole, all).map(({ index }) => index);
   // Where two runs are compared, the logs are drawn to their ends: a later entry may be the one that commits the others.
   const later = shot.other === undefined ? [] : all.filter(({ index }) => index > Math.max(...chosen));
   const indexes = [...chosen, ...[...new Set(later.map(({ index }) => index))].slice(-writesMax)];
@@ -114,7 +117,7 @@ const shortened = ({ text }: Entry): string => text.replace(/^put /, "");
 function commonTones(options: LogsOptions, shot: Shot, other: EventLog): (id: string) => ValueTone {
   const writes = [shot.eventLog, other]
     .flatMap((run) =>
-      writesOf(options, shot, entriesIn(run).all).map((entry) => ({
+      writesOf(options, shot, run, entriesIn(run).all).map((entry) => ({
         ...entry,
         at: run.event(entry.event)!.at,
       })),
@@ -125,11 +128,21 @@ function commonTones(options: LogsOptions, shot: Shot, other: EventLog): (id: st
   return (id) => toneOf(writes.find((entry) => entry.id === id)?.text ?? "");
 }
 
-function writesOf({ keys }: LogsOptions, { whole, start }: Shot, all: readonly Entry[]): readonly Entry[] {
+/** The key of a put or delete. The entry's text shortens it, so it is taken from the client's request. */
+function keyOf(run: EventLog, { event, index }: Entry): string | undefined {
+  const { index: first = 0, entries = [] } = detailOf(run.event(event), "raft-append");
+  const request = entries[index - first]?.request as RequestId | undefined;
+  return request && eventsOfRequest(run, request).find(isRequest)?.key;
+}
+
+function writesOf(
+  { keys }: LogsOptions,
+  { whole, start }: Shot,
+  run: EventLog,
+  all: readonly Entry[],
+): readonly Entry[] {
   const wanted = keys ?? [whole.all.find((event) => isRequest(event) && timeOrder(start, event) <= 0)?.key];
-  const writes = all.filter(({ text }) =>
-    wanted.some((key) => text.startsWith(`put ${key} = `) || text === `delete ${key}`),
-  );
+  const writes = all.filter((entry) => wanted.some((key) => key !== undefined && key === keyOf(run, entry)));
   return (writes.length > 0 ? writes : all).slice(-writesMax);
 }
 

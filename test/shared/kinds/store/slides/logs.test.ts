@@ -1,8 +1,9 @@
 /** The figure of the Raft logs, on the runs of the lessons. */
 import { expect, it } from "vitest";
 import { logsOf } from "../../../../../shared/kinds/store/slides/logs.ts";
-import { measure } from "../../../pictures/slides/decks.ts";
+import { lessonOf, measure } from "../../../pictures/slides/decks.ts";
 import { layoutFaults, shapesOf, shotOf, textsOf } from "./raft/shots.ts";
+import { textOf } from "../../../../assets/scenarios.ts";
 
 const [kept, recovery, votes, figure8] = [
   "24-several-nodes-keep-the-data",
@@ -44,6 +45,14 @@ it("counts the copies of the most widespread entry where the nodes disagree", ()
 it("names the votes of the newest term on request", () => {
   const voters = sentencesOf({ votes: true }, shotOf(figure8, "elected")).map((row) => row.split(":")[0]);
   expect(voters).toEqual(["S1", "S2", "S3 voted for S5", "S4 voted for S5", "S5 leader term 4"]);
+});
+
+it("finds the writes of a key that the text of an entry shortens", () => {
+  const key = "k".repeat(100);
+  const { eventLog } = lessonOf(textOf(`${votes}.yaml`).replaceAll("key: seat", `key: ${key}`));
+  const { description } = logsOf({ keys: [key] }, { ...shotOf(votes), eventLog, whole: eventLog });
+  expect(description).toContain("= Ann");
+  expect(description).not.toContain("no-op");
 });
 
 it("tells entries of one index and term apart where Raft is broken", () => {
