@@ -19,7 +19,29 @@ interface Way {
   readonly except: Readonly<Record<string, string>>;
 }
 
+/** The usual names of texts for people. A text under another name is not noticed. */
+const prose = String.raw`\b(message|messageOf\(\w+\)|error|summary|title|label|sentence|reason|found|headline|note)`;
+const matchesProse = [
+  String.raw`${prose}[?!]?\.(startsWith|endsWith|includes)\(("[^"]*|\x60[^\x60]*)[a-z] `,
+  String.raw`(\w|[a-z]{2}[^/\n]*/[a-z]*)\.(test|exec)\(([\w?]+\.)*${prose}\)`,
+  String.raw`\b(summary|title|label|sentence|headline) [!=]== "[A-Z]`,
+];
+
 const ways: readonly Way[] = [
+  {
+    what: "decides by the words of a message, title or label",
+    pattern: new RegExp(matchesProse.join("|")),
+    instead: "a typed field, which is set where the words are chosen",
+    except: {
+      "shared/old-sentences.ts": "the place for nodes and recordings of earlier releases",
+      "shared/checks/own/invariants.ts": "messages of a user's check",
+      "shared/kinds/algorithm/simulation/minimise.ts": "it reads only the FILE:LINE before a message",
+      "shared/guard/guard.ts": "errors of the JavaScript engine",
+      "shared/text/settings/document.ts": "errors of the YAML parser",
+      "shared/text/settings/shape.ts": "zod passes on nothing but a schema's message",
+      "main/hunt/groups.ts": "it compares failures with each other, whatever their words are",
+    },
+  },
   {
     what: "writes to the terminal",
     pattern: /\b(stdout|stderr)\.write\(|\bconsole\.\w+\(/,
