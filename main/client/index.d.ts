@@ -373,7 +373,15 @@ export declare class LabError extends Error {
   readonly definite: boolean;
   /** Says more than the code, for some failures. */
   readonly reason?: LabErrorReason | undefined;
-  constructor(code: LabErrorCode, message: string, definite?: boolean, reason?: LabErrorReason);
+  /** Present when the request has failed for lack of responses. */
+  readonly shortfall?: Shortfall | undefined;
+  constructor(
+    code: LabErrorCode,
+    message: string,
+    definite?: boolean,
+    reason?: LabErrorReason,
+    shortfall?: Shortfall,
+  );
 }
 
 export type LabErrorCode =
@@ -398,8 +406,17 @@ export type LabErrorCode =
  * Tells failures of one code apart. Programs rely on the code of each failure, so a new distinction goes here.
  *
  * "unsupported_format", with "bad_input": a file of an import is of a kind that is not read. The message names the kind.
+ * "history_file", with "bad_session_file": the file is a history of operations, which `lightcone check` reads.
  */
-export type LabErrorReason = "unsupported_format";
+export type LabErrorReason = "unsupported_format" | "history_file";
+
+/**
+ * "node": the node that was asked, or the one that it forwarded the request to, did not respond.
+ * "replicas": too few replicas responded. `lower` names the quorum, if a smaller one might have been met.
+ */
+export type Shortfall =
+  | { readonly kind: "node"; readonly node: string }
+  | { readonly kind: "replicas"; readonly lower?: "r" | "w" | undefined };
 
 /** How to find the lab: by the address that it printed, or by its data directory. */
 export interface Place {
@@ -1854,7 +1871,19 @@ export interface PropertyState {
   readonly found: string;
   /** Ids of the events that have broken it. */
   readonly proof: readonly number[];
+  readonly finding?: PropertyFinding | undefined;
 }
+
+export type PropertyFinding = {
+  /** False when the property has thrown. */
+  readonly isFalse: boolean;
+  /** It is false, and one of those under `atEnd`. */
+  readonly isFalseAtEnd: boolean;
+  /** No single step has made it false, so the proof has only the last step of each node. */
+  readonly blamesNoStep: boolean;
+  /** How all nodes stood: "A: inside; B: inside; C: idle." Or else the sentence of the mistake. */
+  readonly reason: string;
+};
 
 export interface NodeChoices {
   readonly node: NodeId;
