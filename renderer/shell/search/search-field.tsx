@@ -33,7 +33,8 @@ function Found({ search }: { readonly search: string }) {
 const listedMax = 5;
 
 function bestOf(offers: readonly Offer[], typed: string): readonly Offer[] {
-  if (typed.trim() === "") return [{ command: findCommand("palette")!, title: "All commands…" }];
+  if (typed.trim() === "")
+    return [{ command: findCommand("palette")!, title: "All commands…", isHarmful: false }];
   return ranked(offers, typed).slice(0, listedMax);
 }
 
