@@ -100,7 +100,7 @@ it.each<[string, Case]>([
 });
 
 it("counts a fault before the first write as tested, but not one that met nothing", () => {
-  const { evidence } = judged({ operations: paid, faults: [earlyKill, idleLoss] }, true);
+  const { evidence } = judged({ operations: paid, faults: [earlyKill, idleCut] }, true);
   expect(evidence!.faults.map(({ tested }) => tested)).toEqual([1, 0]);
 });
 
