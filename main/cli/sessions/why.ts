@@ -157,7 +157,9 @@ function list(inquiry: Inquiry, { json }: WhyFlags, hasFailed: boolean): void {
   if (hasFailed && findings.length === 0) return;
   for (const { kind, event } of findings) {
     const lost =
-      kind === "lost write" ? lossesOf(inquiry).filter(({ events }) => events[0] === event.id) : [];
+      kind === "lost write"
+        ? lossesOf(inquiry).flatMap(({ row, cause }) => (cause === event.id ? row : []))
+        : [];
     const words = [inquiry.tell(event).words, ...lost.map(({ title }) => `${title}.`)].join(" ");
     if (json) printJson({ kind, event: event.id, words });
     else print(`${idAndTime(inquiry.eventLog, event.id)}  ${kind.padEnd(15)}  ${words}`);

@@ -5,6 +5,7 @@ import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { fieldOf, isLab, isLocal } from "../../events/typed.ts";
 import { isClientNote } from "../../trace/clients/requests.ts";
 import { exitOf, isProcessStart } from "../../trace/faults/processes.ts";
+import { endsProcess, harmsDisk, holderOf } from "../../trace/keys/holdings.ts";
 import { lifetimesOf } from "../../trace/faults/intervals.ts";
 
 /** The beginning of a fault may lie before the events that are held. */
@@ -44,6 +45,21 @@ export function actBehind(eventLog: EventLog, end: RecordedEvent): RecordedEvent
   const { powerCut, order } = lifetimesOf(eventLog).at(exit.node, end);
   if (powerCut !== undefined && order?.name !== "kill") return powerCut;
   return exit.cause === "error" ? diskFaultAt(eventLog, exit.node, end, ["full", "fail"]) : undefined;
+}
+
+/** The damage to a running node's files after `since`, which took effect when its process ended at `end`. */
+export function damageBefore(
+  eventLog: EventLog,
+  since: RecordedEvent,
+  end: RecordedEvent,
+): RecordedEvent | undefined {
+  if (!endsProcess(end)) return undefined;
+  const node = holderOf(end);
+  const { start = since, powerCut, tear } = lifetimesOf(eventLog).at(node, end);
+  if ((powerCut ?? tear) !== undefined) return undefined;
+  return actsOn(eventLog, node, end).findLast(
+    (act) => harmsDisk(act) && timeOrder(since, act) < 0 && timeOrder(start, act) < 0,
+  );
 }
 
 /** The lab's order to stop, if the node had not been started again by this event. */

@@ -3,6 +3,7 @@ import { listed } from "../../text/listed.ts";
 import { duration } from "../../text/time.ts";
 import { type Band, bands } from "../../trace/faults/bands.ts";
 import { claiming, type Sentence } from "../claims/sentence.ts";
+import { isRecord } from "../../events/detail.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { hiddenEnd } from "../../trace/gaps.ts";
 import { type EventLog, naturalOrder } from "../../trace/event-log.ts";
@@ -88,7 +89,7 @@ function faultClauses(
     ...clausesOf(faults.filter((fault) => !isOver(fault))),
     ...events
       .filter(({ id }) => !behind.has(id))
-      .flatMap((event) => resting(subjects, linkClause(event, events) ?? actClause(event), event.id)),
+      .flatMap((event) => resting(subjects, linkClause(event, subjects) ?? actClause(event), event.id)),
     ...clausesOf(faults.filter(isOver)).map(({ words, claims }) => claiming(asEarlier(words), ...claims)),
   ];
 }
@@ -167,11 +168,20 @@ function crashClause(eventLog: EventLog, fault: Band): string | null {
   return fail === undefined ? `${node} lost power` : `${node} crashed because its disk failed`;
 }
 
-function linkClause(event: RecordedEvent, others: readonly RecordedEvent[]): string | null {
+function linkClause(event: RecordedEvent, subjects: readonly Subject[]): string | null {
   if (!isLab(event, "link")) return null;
   const { from, to, settings = {} } = detailOf(event, "link");
-  const isLossy = others.some(({ type, node, peer }) => type === "lost" && node === from && peer === to);
-  const isSlow = Object.keys(effectiveIn(event, "late")).length > 0;
+  const isLossy = subjects.some(
+    ({ event: { type, node, peer } }) => type === "lost" && node === from && peer === to,
+  );
+  // The claims name those of its settings that were in the way.
+  const blamed = subjects
+    .flatMap(({ claims }) => claims)
+    .flatMap((claim) => (claim.kind === "is" && claim.event === event.id ? [claim.has?.["settings"]] : []))
+    .filter(isRecord);
+  const isSlow = Object.keys(effectiveIn(event, "late")).some(
+    (name) => blamed.length === 0 || blamed.some((each) => name in each),
+  );
   const how =
     settings["blocked"] === true
       ? "was blocked"

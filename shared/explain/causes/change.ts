@@ -12,7 +12,7 @@ import { detailOf, isLocal } from "../../events/typed.ts";
 import type { Claim } from "../claims/claim.ts";
 import { claiming, type Sentence } from "../claims/sentence.ts";
 import { inOrder, type Inquiry, is, say } from "../explanation.ts";
-import { processStartOf } from "../../trace/faults/processes.ts";
+import { lifetimesOf } from "../../trace/faults/intervals.ts";
 
 export interface Change {
   /** The send that is lost or late, or the lab's kill. */
@@ -150,7 +150,9 @@ function placeOfCrash(
   { differs, isUsual }: ChangedResult,
   node: NodeId,
 ): Sentence[] {
-  const restart = eventLog.lab.find((act) => processStartOf(act).node === node && act.id > hit.id);
+  const restart = lifetimesOf(eventLog)
+    .of(node)
+    .find(({ start }) => start !== undefined && start.id > hit.id)?.start;
   const sent = eventLog
     .lane(node)
     .filter((event) => event.type === "send" && event.peer !== node && isTold(event))

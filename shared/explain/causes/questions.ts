@@ -71,7 +71,7 @@ export function* findingsOf(inquiry: Inquiry): Generator<number, Question[]> {
   const findings = new Map<string, Question>();
   const events = inquiry.eventLog.all.slice();
   const { findingOf = proofFinding } = explainerOf(inquiry.eventLog);
-  const losses = new Set(lossesOf(inquiry).map((row) => row.events[0]));
+  const losses = new Set(lossesOf(inquiry).map(({ cause }) => cause));
   const answered = new Set(events.filter(isReply).map(requestOf));
   const isOutcome = (event: RecordedEvent) =>
     isReply(event) ||

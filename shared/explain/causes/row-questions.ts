@@ -8,15 +8,23 @@ import type { EventLog } from "../../trace/event-log.ts";
 import { isReply, isRequest, isFailureNote, requestOf } from "../../trace/clients/requests.ts";
 import { fieldOf } from "../../events/typed.ts";
 import type { Draft, Inquiry } from "../explanation.ts";
+import { damageBefore } from "./acts.ts";
 import type { Question } from "./question.ts";
 import { explainUnanswered } from "./unanswered.ts";
 import { foldedIn, rowOf } from "../../trace/outline/rows.ts";
 import { isOutcome } from "../../trace/impact/figures.ts";
 import { sentTitle } from "../../trace/keys/requests.ts";
 
-export const lossesOf = memoise(({ eventLog }: Inquiry): OutlineRow[] =>
-  explainerOf(eventLog).explainRow ? outlineOf(eventLog).rows.filter(({ kind }) => kind === "loss") : [],
-);
+/** Each with the id of the event to blame. A row begins when its last copy goes, which may be long after the damage. */
+export const lossesOf = memoise(({ eventLog }: Inquiry): { row: OutlineRow; cause: number }[] => {
+  const rows = explainerOf(eventLog).explainRow
+    ? outlineOf(eventLog).rows.filter(({ kind }) => kind === "loss")
+    : [];
+  return rows.map((row) => {
+    const [end, asked] = row.events.map((id) => eventLog.event(id));
+    return { row, cause: (end && asked && damageBefore(eventLog, asked, end))?.id ?? row.events[0]! };
+  });
+});
 
 /** Whether the node's own events show the whole failure: it got the request at once, and did not answer, or timed out. */
 function isToldByNode(eventLog: EventLog, { events: ids, at }: OutlineRow): boolean {
@@ -58,14 +66,16 @@ const abandonedOf = memoise(({ eventLog }: Inquiry): OutlineRow[] => {
 export function rowQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draft>[] {
   const { eventLog } = inquiry;
   const losses =
-    asked.type === "local" ? lossesOf(inquiry).filter(({ events }) => events[0] === asked.id) : [];
+    asked.type === "local"
+      ? lossesOf(inquiry).filter(({ row, cause }) => [cause, row.events[0]].includes(asked.id))
+      : [];
   const abandoned = abandonedOf(inquiry).filter(
     ({ events, subject }) => events.includes(asked.id) || subject.request === requestOf(asked),
   );
   return [
-    ...losses.map((row): Question<Draft> => ({
+    ...losses.map(({ row, cause }): Question<Draft> => ({
       kind: "lost write",
-      event: asked,
+      event: eventLog.event(cause) ?? asked,
       explain: () => explainerOf(eventLog).explainRow!(inquiry, row)!,
     })),
     ...abandoned.flatMap((row) => {

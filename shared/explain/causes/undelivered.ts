@@ -11,6 +11,7 @@ import { actBehind, diskFaultAt, eventOf } from "./acts.ts";
 import { inOrder, type Inquiry, is, say } from "../explanation.ts";
 import { detailOf } from "../../events/typed.ts";
 import { keptByHand } from "./by-hand.ts";
+import { isHarmless } from "./latency.ts";
 import { handPeriod } from "../../trace/hand.ts";
 
 /** The way from one node to another, during a span of time. */
@@ -46,6 +47,8 @@ interface Passage {
   readonly to: RecordedEvent;
   /** The reason for which a message was lost on it, or "late". Without it, any fault counts that loses or delays. */
   readonly fate?: string | undefined;
+  /** How long a node waited before it gave up. A latency that is far shorter is no obstacle. */
+  readonly waitMs?: number | undefined;
 }
 
 /** A fault, with the lab's event that made it, and the claims that it lay on a way. */
@@ -74,7 +77,7 @@ export function obstacleOn(eventLog: EventLog, passage: Passage): Obstacle | und
 /** The change of a link that can have had this effect. Its band begins with the first of a series of changes. */
 function disturbanceOf(
   eventLog: EventLog,
-  { sender, receiver, from, to, fate }: Passage,
+  { sender, receiver, from, to, fate, waitMs }: Passage,
 ): RecordedEvent | undefined {
   // A message gets its delay when it is sent, and is lost at the moment of its "lost".
   const [start, end] = [fate === "loss" ? to : from, fate === "late" ? from : to];
@@ -83,14 +86,20 @@ function disturbanceOf(
     return link.from === sender && link.to === receiver && timeOrder(each, end) < 0;
   });
   const first = changes.findLastIndex((each) => timeOrder(each, start) < 0);
-  return changes.slice(Math.max(0, first)).find((each) => Object.keys(effectiveIn(each, fate)).length > 0);
+  return changes
+    .slice(Math.max(0, first))
+    .find((each) => Object.keys(effectiveIn(each, fate, waitMs)).length > 0);
 }
 
 /** The reason that is recorded when this fault loses a message. */
 const lossBy = (fault: Band): string =>
   "node" in fault ? "unreachable" : closes(fault) ? "blocked" : "loss";
 
-function faultClaims(fault: Band, event: RecordedEvent, { sender, receiver, from, fate }: Passage): Claim[] {
+function faultClaims(
+  fault: Band,
+  event: RecordedEvent,
+  { sender, receiver, from, fate, waitMs }: Passage,
+): Claim[] {
   const at = (timeOrder(event, from) > 0 ? event : from).id;
   if (fault.kind === "down" || fault.kind === "paused") return [{ kind: fault.kind, node: receiver, at }];
   const link = { from: sender, to: receiver };
@@ -98,7 +107,7 @@ function faultClaims(fault: Band, event: RecordedEvent, { sender, receiver, from
   const change = { node: labLane, name: "link", has: link };
   if (closes(fault)) return [is(event, change), { kind: "cut", ...link, at }];
   return [
-    is(event, { ...change, has: { ...link, settings: effectiveIn(event, fate) } }),
+    is(event, { ...change, has: { ...link, settings: effectiveIn(event, fate, waitMs) } }),
     { kind: "none", of: change, after: event.id, before: at },
   ];
 }
@@ -106,10 +115,14 @@ function faultClaims(fault: Band, event: RecordedEvent, { sender, receiver, from
 const delaying = ["latency", "clogged", "reorder", "bandwidth"];
 
 /** Those settings of a link that can bring a message to this fate. */
-export function effectiveIn(change: RecordedEvent, fate: string | undefined): Detail {
+export function effectiveIn(change: RecordedEvent, fate: string | undefined, waitMs = 0): Detail {
   const names = fate === "loss" ? ["loss"] : fate === "late" ? delaying : ["loss", ...delaying];
-  const settings = Object.entries(detailOf(change, "link").settings ?? {});
-  return Object.fromEntries(settings.filter(([name, value]) => names.includes(name) && Boolean(value)));
+  const { settings = {} } = detailOf(change, "link");
+  const matters = (name: string) =>
+    names.includes(name) && !(name === "latency" && isHarmless(settings, waitMs));
+  return Object.fromEntries(
+    Object.entries(settings).filter(([name, value]) => matters(name) && Boolean(value)),
+  );
 }
 
 /** `more`: further claims, without which the fault is not to blame. */
@@ -147,8 +160,13 @@ export function stallOf(inquiry: Inquiry, node: string, from: RecordedEvent, to:
 }
 
 /** The fault that delayed a message until the event `to`. A message leaves only when its sender's disk has caught up. */
-export function delayOf(inquiry: Inquiry, send: RecordedEvent, to: RecordedEvent): Sentence[] {
-  const passage = { sender: send.node, receiver: send.peer ?? "", from: send, to, fate: "late" };
+export function delayOf(
+  inquiry: Inquiry,
+  send: RecordedEvent,
+  to: RecordedEvent,
+  waitMs: number,
+): Sentence[] {
+  const passage = { sender: send.node, receiver: send.peer ?? "", from: send, to, fate: "late", waitMs };
   const obstacle = obstacleOn(inquiry.eventLog, passage);
   return obstacle === undefined
     ? stallOf(inquiry, send.node, send, send)
@@ -209,7 +227,12 @@ function ruleClaims(rule: RecordedEvent, send: RecordedEvent): Claim[] {
 }
 
 /** Why a message had not arrived at the event `needed`, the fault first. Empty when it had arrived. */
-export function explainUndelivered(inquiry: Inquiry, send: RecordedEvent, needed: RecordedEvent): Sentence[] {
+export function explainUndelivered(
+  inquiry: Inquiry,
+  send: RecordedEvent,
+  needed: RecordedEvent,
+  waitMs = 0,
+): Sentence[] {
   const { eventLog } = inquiry;
   if (send.message === undefined || send.peer === undefined || timeOrder(needed, send) < 0) return [];
   const [arrival] = eventLog.receives(send.message);
@@ -225,7 +248,7 @@ export function explainUndelivered(inquiry: Inquiry, send: RecordedEvent, needed
   // On a slow link a message can be lost after it was needed. Until then it was only late.
   const lost = loss !== undefined && timeOrder(loss, needed) <= 0 ? loss : undefined;
   const fate = lost === undefined ? "late" : (detailOf(lost, "lost").reason ?? "");
-  const passage = { sender: send.node, receiver: send.peer, from: send, to: lost ?? needed, fate };
+  const passage = { sender: send.node, receiver: send.peer, from: send, to: lost ?? needed, fate, waitMs };
   // A message that has waited by hand may have outlasted earlier faults.
   const atLoss = lost && handPeriod(eventLog, send, lost) && obstacleOn(eventLog, { ...passage, from: lost });
   const obstacle = atLoss ?? obstacleOn(eventLog, passage);
@@ -267,16 +290,17 @@ export function explainUndelivered(inquiry: Inquiry, send: RecordedEvent, needed
 
 /**
  * Why a question had no answer at the event `needed`: it did not arrive, was not answered, or the answer did not arrive.
- * `answers` says which messages count as one.
+ * `answers` says which messages count as one. `waitMs`: the whole wait, if it began before the question.
  */
 export function silenceOf(
   inquiry: Inquiry,
   question: RecordedEvent,
   needed: RecordedEvent,
   answers: { readonly name?: readonly string[]; readonly request?: string | undefined },
+  waitMs = needed.at - question.at,
 ): Sentence[] {
   const { eventLog } = inquiry;
-  const there = explainUndelivered(inquiry, question, needed);
+  const there = explainUndelivered(inquiry, question, needed, waitMs);
   const [arrival] = question.message === undefined ? [] : eventLog.receives(question.message);
   if (there.length > 0 || arrival === undefined || timeOrder(needed, arrival) <= 0) return there;
   const { node } = arrival;
@@ -290,8 +314,8 @@ export function silenceOf(
     .slice(...eventLog.span(node, arrival.at, needed.at))
     .find((event) => isAnswer(event) && timeOrder(arrival, event) < 0 && timeOrder(event, needed) < 0);
   if (answer !== undefined) {
-    const back = explainUndelivered(inquiry, answer, needed);
-    return back.length === 0 ? [] : [...delayOf(inquiry, question, arrival), ...back];
+    const back = explainUndelivered(inquiry, answer, needed, waitMs);
+    return back.length === 0 ? [] : [...delayOf(inquiry, question, arrival, waitMs), ...back];
   }
   if (blindSpot(eventLog, node, arrival.at, needed.at) !== null)
     return [remark(`The recording does not show whether ${node} answered ${question.name}.`)];
@@ -304,7 +328,7 @@ export function silenceOf(
   const words = `${node} received ${question.name} from ${question.node}, but did not answer in time.`;
   return [
     say(claiming(words, { kind: "arrived", send: question.id, before: needed.id }, silence), arrival),
-    ...delayOf(inquiry, question, arrival),
+    ...delayOf(inquiry, question, arrival, waitMs),
     ...stallOf(inquiry, node, arrival, needed),
   ];
 }

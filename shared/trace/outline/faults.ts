@@ -162,7 +162,8 @@ export class Faults {
     if (isLab(event, "heal") && !this.#isHealing(event)) return;
     // Before the first row, nothing has happened at the other speed.
     if (isLab(event, "pace") && this.#rows.isEmpty) return;
-    const act = actOf(event);
+    const isTorn = isLab(event, "kill") && this.#stream.model.lifetimes.at(node, event).tear !== undefined;
+    const act = isTorn ? powerCutAct(node) : actOf(event);
     if (act === null) return;
     if (isLab(event, "partition")) this.#cut(event, act);
     else if (isLab(event, "node-removed")) this.#removed(event, act, node);

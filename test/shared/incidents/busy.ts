@@ -120,6 +120,41 @@ export const busyIncidents: readonly BusyIncident[] = [
     ],
   },
   {
+    ...election,
+    name: "all responses to the leader are lost",
+    says: /lost messages\. The leader node-. no longer heard from a majority, and stepped down\./,
+    blames: ["loss"],
+    steps: ({ leader }) => {
+      const links = nodesBut(leader).map((from) => ({ from, to: leader }));
+      return [fault("loss", command("links.set", { links, settings: { loss: 1 } })), wait(3_000)];
+    },
+  },
+  {
+    ...election,
+    name: "a majority is paused during a strong write",
+    shows: ["failed request"],
+    says: /: node-., node-. and node-. were paused\. The (write|request)/,
+    blames: ["pause"],
+    steps: ({ leader, follower, key }) => [
+      fault("pause", ...nodesBut(leader, follower).map((node) => command("node.pause", { node }))),
+      put(follower, key, "late"),
+    ],
+  },
+  {
+    name: "a read comes between the heal and the hint",
+    key: "parcel",
+    shows: ["stale read"],
+    says: /At the read, node-. had not yet delivered the hint for node-.\./,
+    blames: ["partition"],
+    steps: ({ a, c, key }) => [
+      fault("partition", isolate(c)),
+      wait(5_000),
+      put(a, key, "new", { sloppy: true, w: 3 }),
+      step(command("partition.heal", {})),
+      get(c, key, { r: 1 }),
+    ],
+  },
+  {
     name: "a fallback node writes without the owners' version",
     key: "pallet",
     shows: ["conflict"],

@@ -11,6 +11,10 @@ import { recorded } from "../../trace/events.ts";
 export function played(name: string, seed = 1, change?: (source: ScenarioSource) => void) {
   const source = sourceOf(`${name}.yaml`);
   change?.(source);
+  return playedSource(source, seed);
+}
+
+export function playedSource(source: ScenarioSource, seed = 1) {
   const scenario = scenarioSchema.parse(source);
   const { record, verdict } = simulate({
     scenario,

@@ -1,10 +1,10 @@
 /** Finds out how a node lost its copy of a version: the report in which it is gone, and the fault behind that. */
 import { actsOn } from "../../../../explain/causes/acts.ts";
 import { labLane, type RecordedEvent } from "../../../../events/event.ts";
-import { isLab, isLocal } from "../../../../events/typed.ts";
+import { detailOf, isLab, isLocal } from "../../../../events/typed.ts";
 import type { Key, NodeId } from "../../../../ids.ts";
 import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
-import { endsProcess, harmsDisk, listingOf } from "../../../../trace/keys/holdings.ts";
+import { endsProcess, harmsDisk, holderOf, listingOf } from "../../../../trace/keys/holdings.ts";
 import { eventsOfKey, holdingsOf, inTime } from "../../../../trace/search/subjects.ts";
 import { copiesIn, reportOf } from "../replicas/reports.ts";
 import { lifetimesOf } from "../../../../trace/faults/intervals.ts";
@@ -64,6 +64,64 @@ export function harmsBehind(eventLog: EventLog, { node, lost }: Tenure): Recorde
   if (end === undefined) return [];
   const { tear } = lifetimesOf(eventLog).at(node, end);
   return tear === undefined ? [end] : [tear, end];
+}
+
+/**
+ * The decision to hold its old rows back, if the node's process at that event (or its latest) still kept to it. Such a node
+ * reports no copy, although the intact ones are on its disk.
+ */
+export function holdingBackAt(
+  eventLog: EventLog,
+  node: NodeId,
+  event?: RecordedEvent,
+): RecordedEvent | undefined {
+  const lane = eventLog.lane(node);
+  const last = event ?? lane.at(-1);
+  const decision = lane.findLast(
+    (each) => isLocal(each, "start-decision") && each.life === last!.life && timeOrder(each, last!) <= 0,
+  );
+  if (decision === undefined || detailOf(decision, "start-decision").oldKeys !== "held back")
+    return undefined;
+  const isReplaced = (act: RecordedEvent): boolean =>
+    isLab(act, "wipe", "old-disk", "node-removed") && holderOf(act) === node && timeOrder(decision, act) < 0;
+  return event === undefined && eventLog.lab.some(isReplaced) ? undefined : decision;
+}
+
+/** The decisions of the nodes that lost a copy at a start, and still hold their rows back at the end of the recording. */
+export const stillHoldingBack = (eventLog: EventLog, tenures: readonly Tenure[]): RecordedEvent[] => [
+  ...new Set(
+    tenures.flatMap(({ node, lost }) =>
+      lost?.node === node && listingOf(lost) !== null ? (holdingBackAt(eventLog, node) ?? []) : [],
+    ),
+  ),
+];
+
+/** The acts of the lab that took an entry from a node's Raft log. `append`: the event at which the node stored it. */
+export function harmsToEntry(
+  eventLog: EventLog,
+  append: RecordedEvent,
+  request: string,
+  end: RecordedEvent,
+): RecordedEvent[] {
+  const { group, index = 0, entries = [] } = detailOf(append, "raft-append");
+  const place = index + entries.findIndex((entry) => entry.request === request);
+  const logs = eventLog.lane(append.node).filter((each) => {
+    const log = detailOf(each, "raft-log");
+    return log.group === group && log.reason === "start" && timeOrder(each, end) <= 0;
+  });
+  const later = logs.filter((each) => timeOrder(append, each) < 0);
+  const lacking = later.find((each) => (detailOf(each, "raft-log").last ?? 0) < place);
+  const kept = later[(lacking ? later.indexOf(lacking) : later.length) - 1] ?? append;
+  const acts = [...actsOn(eventLog, append.node, lacking ?? end), end].filter(
+    (act) => act.node === labLane && holderOf(act) === append.node && timeOrder(kept, act) < 0,
+  );
+  const replacement = acts.findLast((act) => isLab(act, "wipe", "old-disk", "node-removed"));
+  if (replacement !== undefined) return [replacement];
+  if (lacking === undefined) return [];
+  return acts.flatMap((act) => {
+    const { tear } = lifetimesOf(eventLog).at(append.node, act);
+    return harmsDisk(act) ? [act] : isLab(act, "kill") && tear !== undefined ? [tear, act] : [];
+  });
 }
 
 /** The acts of the lab on the node of an event, from the start of the process before its own up to the event. */

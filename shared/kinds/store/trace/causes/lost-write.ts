@@ -2,17 +2,19 @@
 import { listed } from "../../../../text/listed.ts";
 import { nodeList } from "../../../../explain/causes/cause.ts";
 import { type Draft, inOrder, type Inquiry, is } from "../../../../explain/explanation.ts";
+import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { endsProcess, holderOf } from "../../../../trace/keys/holdings.ts";
-import { isReply } from "../../../../trace/clients/requests.ts";
+import { beginsStrong, isReply } from "../../../../trace/clients/requests.ts";
 import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import { detailOf, isLab } from "../../../../events/typed.ts";
+import { outlineOf } from "../../../../trace/outline/outline.ts";
 import { flowOf } from "../flow.ts";
 import { explainConflict } from "./explain-conflict.ts";
 import { keyStoryOf } from "./key-story.ts";
-import { harmsBehind, tenuresOf } from "./lost-copy.ts";
+import { harmsBehind, harmsToEntry, stillHoldingBack, tenuresOf } from "./lost-copy.ts";
 import { describeMisses, nounOf, storesOf } from "./write.ts";
 import { isExit } from "../../../../trace/faults/processes.ts";
 
@@ -22,6 +24,8 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
   const question = `Why was the acknowledged ${nounOf(began)} of ${began.key ?? "a key"} lost?`;
   const events = began.request === undefined ? [] : eventsOfRequest(eventLog, began.request);
   const [flow, reply] = [began.request && flowOf(eventLog, began.request), events.find(isReply)];
+  if (beginsStrong(began) && reply !== undefined)
+    return { question, ...describeLostEntry(inquiry, began, reply, end) };
   const { dot } = detailOf(storesOf(events)[0], "stored");
   if (!flow || reply === undefined || dot === undefined)
     return {
@@ -59,13 +63,73 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
   // A fault after which the node got the write again has done no harm.
   const acts = byNode.flatMap((own) => harmsBehind(eventLog, own.at(-1)!)).sort(timeOrder);
   if (!acts.some((act) => holderOf(act) === holderOf(end))) acts.push(end);
+  const heldBack = stillHoldingBack(eventLog, tenures).map((decision) =>
+    claiming(
+      `${decision.node} still holds its intact rows back, and the recording does not show whether this write is among them.`,
+      is(decision, { has: { oldKeys: "held back" } }),
+    ),
+  );
   return {
     question,
-    answer: [stored, ...misses.answer, claiming(describeEnd(inquiry, acts), inOrder(began, end))],
+    answer: [
+      stored,
+      ...misses.answer,
+      claiming(describeEnd(inquiry, acts), inOrder(began, end)),
+      ...heldBack,
+    ],
     sentences: inquiry.inTime([
       ...[began, ...firsts, reply, ...acts].map((each) => inquiry.tell(each)),
       ...misses.sentences,
     ]),
+  };
+}
+
+type Reasons = Omit<Draft, "question">;
+
+function describeLostEntry(
+  inquiry: Inquiry,
+  began: RecordedEvent,
+  reply: RecordedEvent,
+  end: RecordedEvent,
+): Reasons {
+  const [{ eventLog }, request] = [inquiry, began.request!];
+  const appends = eventsOfRequest(eventLog, request).filter(
+    (each) => each.name === "raft-append" && timeOrder(each, end) < 0,
+  );
+  const lasts = [...new Map(appends.map((each) => [each.node, each])).values()];
+  const acts = lasts.flatMap((append) => harmsToEntry(eventLog, append, request, end)).sort(timeOrder);
+  if (!acts.some((act) => holderOf(act) === holderOf(end))) acts.push(end);
+  const stored = claiming(
+    `The ${nounOf(began)} was in the Raft log of ${nodeList(lasts.map(({ node }) => node))}.`,
+    ...lasts.map((append) => is(append, { name: "raft-append", mentions: [request] })),
+  );
+  return {
+    answer: [...(lasts.length > 0 ? [stored] : []), describeEnd(inquiry, acts)],
+    sentences: inquiry.inTime([...new Set([began, reply, ...acts, end])].map((each) => inquiry.tell(each))),
+  };
+}
+
+/**
+ * Explains a stale read by the loss of the write that it missed. `missed`: the reply to that write. `lacking`: that the read
+ * did not return it. Null unless the last copy was gone when the read began.
+ */
+export function describeEarlierLoss(
+  inquiry: Inquiry,
+  [began, reply]: readonly [began: RecordedEvent, reply: RecordedEvent],
+  missed: RecordedEvent,
+  lacking: Claim,
+): Reasons | null {
+  const { eventLog } = inquiry;
+  const loss = outlineOf(eventLog).rows.find(
+    ({ kind, events }) => kind === "loss" && events[2] === missed.id,
+  );
+  const [end, asked] = loss?.events.map((id) => eventLog.event(id)) ?? [];
+  if (end === undefined || asked === undefined || timeOrder(end, began) > 0) return null;
+  const { answer, sentences } = explainLostWrite(inquiry, asked, end);
+  const words = "The write was lost before the read began, so no quorum could return it.";
+  return {
+    answer: [claiming(words, inOrder(asked, end, began), lacking), ...answer],
+    sentences: inquiry.inTime([...sentences, inquiry.tell(began), inquiry.tell(reply, lacking)]),
   };
 }
 

@@ -28,12 +28,13 @@ export function separationOf(
   other: string,
   from: RecordedEvent,
   to: RecordedEvent,
+  waitMs = to.at - from.at,
 ): Sentence[] {
   const stall = stallOf(inquiry, other, from, to);
   if (stall.length > 0) return stall;
   const obstacles = [
-    obstacleOn(inquiry.eventLog, { sender: node, receiver: other, from, to }),
-    obstacleOn(inquiry.eventLog, { sender: other, receiver: node, from, to }),
+    obstacleOn(inquiry.eventLog, { sender: node, receiver: other, from, to, waitMs }),
+    obstacleOn(inquiry.eventLog, { sender: other, receiver: node, from, to, waitMs }),
   ].filter((each) => each !== undefined);
   // A link that is slow in one direction must not hide that it is blocked in the other.
   const blocked = obstacles.find(({ claims }) => claims.some(({ kind }) => kind === "cut"));
@@ -83,7 +84,11 @@ export function keptInGroup(
 }
 
 /** What became of the request's own messages that had no answer. */
-function silencesOf(inquiry: Inquiry, { steps, decided }: StrongFlow, reply: RecordedEvent): Sentence[] {
+function silencesOf(
+  inquiry: Inquiry,
+  { began, steps, decided }: StrongFlow,
+  reply: RecordedEvent,
+): Sentence[] {
   if (decided !== undefined && decided.at <= reply.at) return [];
   const open = steps.filter(({ first, last }) => first.at < reply.at && (last?.at ?? Infinity) > reply.at);
   const lastToEach = new Map(open.map(({ first }) => [`${first.node} ${first.peer}`, first]));
@@ -95,9 +100,15 @@ function silencesOf(inquiry: Inquiry, { steps, decided }: StrongFlow, reply: Rec
   return [...lastToEach.values()]
     .filter((send) => !isQueued(send))
     .flatMap((send) =>
-      silenceOf(inquiry, send, reply, {
-        name: ["ACK", "REJECT", "REPLY"].map((end) => `${send.name}_${end}`),
-      }),
+      silenceOf(
+        inquiry,
+        send,
+        reply,
+        {
+          name: ["ACK", "REJECT", "REPLY"].map((end) => `${send.name}_${end}`),
+        },
+        reply.at - began.at,
+      ),
     );
 }
 
@@ -126,7 +137,7 @@ function* blockersOf(
   const voters = members.length > 0 ? members : eventLog.lanes;
   const between = (one: string, others: readonly string[], from: RecordedEvent) =>
     [...new Set(others)]
-      .map((other) => separationOf(inquiry, one, other, from, reply))
+      .map((other) => separationOf(inquiry, one, other, from, reply, reply.at - began.at))
       .filter((each) => each.length > 0);
   const direct = (from: RecordedEvent) => {
     const leader = leaders.at(-1) ?? node;

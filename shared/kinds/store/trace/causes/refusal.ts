@@ -1,7 +1,7 @@
 /** Explains a request that failed: the fault that blocked it, what its error means, and what remains of a write. */
 import { claimedCause } from "../../../../explain/causes/cause.ts";
 import { type Draft, type Inquiry, is, say } from "../../../../explain/explanation.ts";
-import { namesFault } from "../../../../explain/causes/undelivered.ts";
+import { namesFault, obstacleSentences, outageOf } from "../../../../explain/causes/undelivered.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
 import { describeInterruption } from "../../../../explain/causes/unanswered.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
@@ -45,6 +45,7 @@ const strongMeanings: ReadonlyMap<string, string> = new Map([
   ],
   ["not_leader", "The node was not the leader, and the client had asked it not to forward the request."],
   ["unavailable", "The node could not take part in its Raft group."],
+  ["refused", "The request was refused, and had no effect."],
   ["leaving", meanings.get("leaving")!],
 ]);
 
@@ -132,6 +133,9 @@ function describeError(
 function reasonsFor(inquiry: Inquiry, error: string, began: RecordedEvent, reply: RecordedEvent): Sentence[] {
   const request = requestOf(began);
   if (error === "leaving") return unreadinessOf(inquiry, reply.node, began, reply);
+  const { action, options: { to } = {} } = detailOf(began, "raft-request");
+  if (error === "refused" && action === "transfer" && typeof to === "string")
+    return obstacleSentences(inquiry, outageOf(inquiry.eventLog, to, began, reply));
   if (request === undefined) return [];
   const [flow, strong] = [flowOf(inquiry.eventLog, request), strongFlowOf(inquiry.eventLog, request)];
   if (strong !== null && error === "compare_failed") return comparedVersion(inquiry, strong, reply);

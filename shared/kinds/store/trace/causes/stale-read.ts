@@ -11,10 +11,12 @@ import { type Draft, inOrder, type Inquiry, is, say } from "../../../../explain/
 import { claimedCause } from "../../../../explain/causes/cause.ts";
 import { avoidanceOf } from "./absence.ts";
 import { explainUndelivered, namesFault } from "../../../../explain/causes/undelivered.ts";
-import { outlineOf } from "../../../../trace/outline/outline.ts";
+import { eventOf } from "../../../../explain/causes/acts.ts";
+import { latencyOf } from "../../../../explain/causes/latency.ts";
+import { intervalsAt } from "../../../../trace/faults/in-force.ts";
 import { describeKeptAway } from "./kept-away.ts";
-import { explainLostWrite } from "./lost-write.ts";
-import { harmsBehind, tenuresOf } from "./lost-copy.ts";
+import { describeEarlierLoss } from "./lost-write.ts";
+import { harmsBehind, holdingBackAt, stillHoldingBack, tenuresOf } from "./lost-copy.ts";
 import { listingOf } from "../../../../trace/keys/holdings.ts";
 import { flowOf } from "../flow.ts";
 import type { Acknowledged, Answer, Read } from "./key-story.ts";
@@ -33,25 +35,12 @@ export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowled
 
 type Reasons = Omit<Draft, "question">;
 
-/** Null unless the last copy of the write was gone when the read began. Then the quorums are not to blame. */
+/** The quorums are not to blame for a lost write. One that a node may only hold back is not known to be lost. */
 function describeLoss(inquiry: Inquiry, read: Read, missed: Acknowledged): Reasons | null {
   const { eventLog } = inquiry;
-  const { began } = read.flow;
-  const loss = outlineOf(eventLog).rows.find(
-    ({ kind, events }) => kind === "loss" && events[1] === missed.write.request,
-  );
-  const [end, asked] = loss?.events.map((id) => eventLog.event(id)) ?? [];
-  if (end === undefined || asked === undefined || timeOrder(end, began) > 0) return null;
-  const { answer, sentences } = explainLostWrite(inquiry, asked, end);
-  const words = "The write was lost before the read began, so no quorum could return it.";
-  return {
-    answer: [claiming(words, inOrder(asked, end, began), lacking(read, missed)), ...answer],
-    sentences: inquiry.inTime([
-      ...sentences,
-      inquiry.tell(began),
-      inquiry.tell(read.reply, lacking(read, missed)),
-    ]),
-  };
+  if (stillHoldingBack(eventLog, tenuresOf(eventLog, read.flow.key, missed.write.dot)).length > 0)
+    return null;
+  return describeEarlierLoss(inquiry, [read.flow.began, read.reply], missed.reply, lacking(read, missed));
 }
 
 function describeQuorums(inquiry: Inquiry, read: Read, missed: Acknowledged): Reasons {
@@ -70,10 +59,20 @@ function describeQuorums(inquiry: Inquiry, read: Read, missed: Acknowledged): Re
     least: 1,
     before: missed.reply.id,
   });
+  const holding = answers.filter(({ node, event }) => holdingBackAt(inquiry.eventLog, node, event));
   const overlap =
     common.length === 0
-      ? claiming("The two quorums have no replica in common.", ...quorums)
-      : claiming(`${listed(common)} no longer had ${version}.`, ...common.map(kept), lacking(read, missed));
+      ? [claiming("The two quorums have no replica in common.", ...quorums)]
+      : [...Map.groupBy(common, (node) => holding.some((each) => each.node === node))].map(
+          ([isHeld, nodes]) =>
+            claiming(
+              isHeld
+                ? `${listed(nodes)} ${nodes.length === 1 ? "was holding its" : "were holding their"} intact rows back, and did not serve ${version}.`
+                : `${listed(nodes)} no longer had ${version}.`,
+              ...nodes.map(kept),
+              lacking(read, missed),
+            ),
+        );
   const lacks = answers.map((answer) => ({
     reading: answer.event,
     reasons: absenceAt(inquiry, read, answer, missed),
@@ -83,18 +82,22 @@ function describeQuorums(inquiry: Inquiry, read: Read, missed: Acknowledged): Re
     { key: flow.key, write: missed.write, version, when: "At the read" },
     lacks.filter(({ reading }) => flow.owners.includes(reading.node)),
   );
+  const slowLinks = lacks.flatMap(
+    ({ reading, reasons }) => slowLinkOf(inquiry, missed, reading, reasons) ?? [],
+  );
   const absences = [...lacks.flatMap(({ reasons }) => reasons), ...keptAway.faults];
   return {
     answer: [
       ...(namesFault(inquiry, absences)
         ? claimedCause(inquiry.eventLog, absences, missed.reply, flow.began.at)
         : []),
+      ...slowLinks.map(({ answer }) => answer),
       ...keptAway.answer,
       claiming(
         `The write was acknowledged by ${listed(writers)}, and the read was answered by ${listed(readers)}.`,
         ...quorums,
       ),
-      overlap,
+      ...overlap,
       ...standInsOf(inquiry, "write", missed.reply),
       ...standInsOf(inquiry, "read", reply),
     ],
@@ -115,9 +118,37 @@ function describeQuorums(inquiry: Inquiry, read: Read, missed: Acknowledged): Re
         flow.began,
       ),
       ...absences,
+      ...slowLinks.map(({ step }) => step),
       inquiry.tell(reply, lacking(read, missed)),
     ]),
   };
+}
+
+/** A second sufficient cause: the link on which the write was lost, or never sent, was also too slow for this reading. */
+function slowLinkOf(
+  inquiry: Inquiry,
+  { write }: Acknowledged,
+  reading: RecordedEvent,
+  reasons: readonly Sentence[],
+): { answer: Sentence; step: Sentence } | undefined {
+  const { eventLog } = inquiry;
+  const stored = eventLog.event(write.stored);
+  if (stored === undefined || !namesFault(inquiry, reasons)) return undefined;
+  const [from, to] = [stored.node, reading.node];
+  const link = intervalsAt(eventLog, stored).find(
+    (each) => each.kind === "link" && each.link === `${from}>${to}`,
+  );
+  const change = link && eventOf(eventLog, link.event);
+  if (link?.kind !== "link" || change === undefined) return undefined;
+  const [{ least }, elapsed] = [latencyOf(link.settings), reading.at - stored.at];
+  const isNamed = !link.isBlocked && reasons.some(({ events }) => events.includes(change.id));
+  if (least <= elapsed || isNamed) return undefined;
+  const claims = [
+    is(change, { name: "link", has: { from, to, settings: { latency: link.settings["latency"]! } } }),
+    inOrder(change, stored, reading),
+  ];
+  const words = `The link from ${from} to ${to} was also too slow: it took at least ${duration(least)}, and ${to} was read ${duration(elapsed)} after the write.`;
+  return { answer: claiming(words, ...claims), step: inquiry.tell(change, ...claims) };
 }
 
 /** Quorums with R + W > N can miss each other if one counts stand-ins. Nothing is said of one that counted none. */
@@ -163,16 +194,19 @@ function absenceAt(inquiry: Inquiry, read: Read, { node, event }: Answer, missed
     );
     const harms = tenure === undefined ? [] : harmsBehind(eventLog, tenure);
     const listing = tenure?.lost !== undefined && listingOf(tenure.lost) !== null ? [tenure.lost] : [];
+    const decision = holdingBackAt(eventLog, node, event);
     return [
       say(
         claiming(
-          `${node} had stored the write${had.name === "stored" ? "" : " as a hint"}, but no longer had it at the read.`,
+          `${node} had stored the write${had.name === "stored" ? "" : " as a hint"}, but ${decision ? "did not serve" : "no longer had"} it at the read.`,
           is(had, keeping(missed, node)),
           inOrder(had, event),
         ),
         had,
       ),
-      ...[...new Set([...harms, ...listing])].map((loss) => inquiry.tell(loss, inOrder(loss, event))),
+      ...[...new Set([...harms, ...(decision ? [decision] : listing)])].map((loss) =>
+        inquiry.tell(loss, inOrder(loss, event)),
+      ),
     ];
   }
   const copy = events.findLast(

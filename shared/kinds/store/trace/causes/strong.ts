@@ -13,6 +13,7 @@ import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { detailOf, fieldOf } from "../../../../events/typed.ts";
 import { describeFailedWrite } from "./failed-write.ts";
+import { describeEarlierLoss } from "./lost-write.ts";
 import { otherKeyOf } from "./other-key.ts";
 import { nounOf } from "./write.ts";
 
@@ -144,6 +145,9 @@ export function explainStrongStaleRead(
   reply: RecordedEvent,
   missed: RecordedEvent,
 ): Draft {
+  const question = `Why did the read of ${reply.key ?? "the key"} at ${reply.node} miss a write?`;
+  const loss = describeEarlierLoss(inquiry, [began, reply], missed, is(reply, { has: { ok: true } }));
+  if (loss !== null) return { question, ...loss };
   const obstacle = obstacleOn(inquiry.eventLog, {
     sender: missed.node,
     receiver: reply.node,
@@ -151,7 +155,7 @@ export function explainStrongStaleRead(
     to: reply,
   });
   return {
-    question: `Why did the read of ${reply.key ?? "the key"} at ${reply.node} miss a write?`,
+    question,
     answer: [
       claiming(
         `The write was acknowledged as ${place(missed)}.`,

@@ -112,11 +112,12 @@ function failedProbe(inquiry: Inquiry, suspicion: RecordedEvent): Omit<Draft, "q
   const [{ eventLog }, { node }, about] = [inquiry, suspicion, aboutOf(suspicion)];
   const probe = unansweredPing(inquiry, suspicion);
   const time = { from: probe?.ping ?? suspicion, to: suspicion };
+  const wait = { ...time, waitMs: suspicion.at - time.from.at };
   // A fault of the node itself comes first, because the answer says whether it was running.
   const obstacle =
     obstacleOn(eventLog, { sender: about, receiver: about, ...time }) ??
-    obstacleOn(eventLog, { sender: node, receiver: about, ...time }) ??
-    obstacleOn(eventLog, { sender: about, receiver: node, ...time });
+    obstacleOn(eventLog, { sender: node, receiver: about, ...wait }) ??
+    obstacleOn(eventLog, { sender: about, receiver: node, ...wait });
   const span = { after: time.from.id, before: suspicion.id };
   const silent: Claim[] = [
     is(suspicion, believing(node, about, "suspect")),

@@ -31,7 +31,7 @@ export function obstaclesOf(inquiry: Inquiry, flow: RequestFlow, reply: Recorded
   // Nothing was in the way of a missing answer. The time went into those that came, or the ring lacked an owner.
   const delays = eventsOfRequest(inquiry.eventLog, flow.request).flatMap((event) => {
     const send = event.type === "receive" && timeOrder(event, reply) < 0 ? inquiry.sendOf(event) : undefined;
-    return send === undefined ? [] : delayOf(inquiry, send, event);
+    return send === undefined ? [] : delayOf(inquiry, send, event, waitMsOf(flow, reply));
   });
   if (delays.length > 0) return [...found, ...delays];
   const unready = (nodes: readonly NodeId[]) =>
@@ -86,6 +86,10 @@ function waitOf(inquiry: Inquiry, flow: RequestFlow, from: RecordedEvent, to: Re
   return (faulty.length > 0 ? faulty : reasons).flat();
 }
 
+/** How long the client waited. Only a timeout can be due to a late response: a node that gives up early did not need it. */
+const waitMsOf = ({ began, reply }: RequestFlow, now: RecordedEvent): number =>
+  reply?.error === "quorum_not_met" ? Infinity : (reply ?? now).at - began.at;
+
 const answerNames = ["REPLICATE_ACK", "READ_REPLY", "FORWARD_REPLY", "STALE"];
 
 function hindrancesOn(inquiry: Inquiry, flow: RequestFlow, leg: Leg, needed: RecordedEvent): Sentence[] {
@@ -106,7 +110,7 @@ function hindrancesOn(inquiry: Inquiry, flow: RequestFlow, leg: Leg, needed: Rec
     ];
   const silence = inTime(leg.answered)
     ? []
-    : silenceOf(inquiry, sent, needed, { request, name: answerNames });
+    : silenceOf(inquiry, sent, needed, { request, name: answerNames }, waitMsOf(flow, needed));
   if (leg.kind === "forward" && arrived !== undefined) {
     const answer = eventsOfRequest(eventLog, request).find(
       ({ name, type, node }) => name === "FORWARD_REPLY" && type === "send" && node === leg.to,
