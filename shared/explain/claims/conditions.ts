@@ -54,8 +54,15 @@ const afterAct: ReadonlyMap<string, Status> = new Map([
 ]);
 
 export function changesOfProcess({ lab, lanes }: Recording, node: string): Changes<Status> {
+  // The "start" of a restarted program or server is its spawn. It runs once the lab reports it ready.
+  const features = listIn(lab.find(({ name }) => name === "cluster")?.detail?.["features"]);
+  const restart = lab.find(({ name, detail }) => name === "restart" && detail?.["node"] === node);
+  const isSpawn = (start: RecordedEvent) =>
+    (features.includes("program") || features.includes("system")) &&
+    restart !== undefined &&
+    inTimeOrder(restart, start) < 0;
   const own = (lanes.get(node) ?? []).filter(
-    ({ type, name }) => type === "local" && (name === "start" || name === "stop"),
+    (event) => event.type === "local" && (event.name === "start" ? !isSpawn(event) : event.name === "stop"),
   );
   const acts = lab.filter(({ name, detail }) => detail?.["node"] === node && afterAct.has(name));
   return [...own, ...acts]

@@ -17,6 +17,7 @@ import type { TimeMs } from "../../ids.ts";
 import { plural } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { faultsAt, faultsDuring } from "../../trace/faults/in-force.ts";
+import { faultIntervals, untilSpawn } from "../../trace/faults/intervals.ts";
 import { isRequest } from "../../trace/clients/requests.ts";
 import { detailOf, fieldOf } from "../../events/typed.ts";
 import { type Source } from "./source.ts";
@@ -106,7 +107,10 @@ function* written({ eventLog }: Source, operations: History, call: Call): Genera
   const [first] = operations;
   const start = ends.get(refKey(first!.events![0]!))!.at - first!.invokedNs / 1e6;
   const lines = [...conventionalLines(operations)];
-  const nemesis = nemesisLines(eventLog, start, start + lines.at(-1)!.time / 1e6);
+  // Other programs judge this file, so the kill of a program or a server ends where it always has: at the spawn.
+  const intervals = faultIntervals(eventLog).map(untilSpawn);
+  const changes = faultsDuring(eventLog, start, start + lines.at(-1)!.time / 1e6, intervals);
+  const nemesis = nemesisLines(changes, start);
   let [index, next] = [0, 0];
   const map = (fields: readonly string[]) => `{:index ${index++}, ${fields.join(", ")}}\n`;
   for (const line of lines) {
@@ -115,7 +119,7 @@ function* written({ eventLog }: Source, operations: History, call: Call): Genera
     const [f, value] = call(line);
     const request = ends.get(refKey(operation.events![0]!))!;
     const client = detailOf(request, "request").client ?? null;
-    const faults = faultsAt(eventLog, { at: start + time / 1e6, id: Infinity });
+    const faults = faultsAt(eventLog, { at: start + time / 1e6, id: Infinity }, intervals);
     yield map([
       `:type :${type}`,
       `:process ${process}`,
@@ -135,11 +139,10 @@ function* written({ eventLog }: Source, operations: History, call: Call): Genera
  * nemesis is two lines of type info, and its plots shade the time from a start to the next stop.
  */
 function nemesisLines(
-  eventLog: Source["eventLog"],
+  changes: ReturnType<typeof faultsDuring>,
   start: TimeMs,
-  end: TimeMs,
 ): { time: number; fields: string[] }[] {
-  return faultsDuring(eventLog, start, end).flatMap(({ from, faults }, index, periods) => {
+  return changes.flatMap(({ from, faults }, index, periods) => {
     const time = Math.max(0, Math.round((from.at - start) * 1e6));
     const pair = (f: string, value: readonly string[] = []) => {
       const fields = [

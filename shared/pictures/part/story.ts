@@ -166,7 +166,14 @@ function eventsToDraw(source: StorySource, wanted: readonly RecordedEvent[]) {
   const isLiteral = own.length === 0 || (isPicked && !own.some(isAboutData));
   const events = isLiteral ? ofNodes.map((event) => sendIfLost(eventLog, event)) : own;
   const takesRaft = !isPicked && part.node === undefined && (part.key ?? part.request) !== undefined;
-  const context = contextOf(events, usual.events, takesRaft);
+  // A node would seem dead without its restart. Faults are shown for all wanted events, and for both ends of a message.
+  const times = [...wanted, ...events.flatMap((event) => withOtherEnds(eventLog, event))].map(({ at }) => at);
+  const [from, to] = [
+    times.reduce((a, b) => Math.min(a, b), Infinity),
+    times.reduce((a, b) => Math.max(a, b), -Infinity),
+  ];
+  const starts = usual.events.filter(({ name, at }) => name === "start" && from <= at && at <= to);
+  const context = [...contextOf(events, usual.events, takesRaft), ...starts];
   return { usual, events: [...new Set([...events, ...context])].sort(timeOrder), isLiteral };
 }
 
@@ -177,8 +184,8 @@ const sendIfLost = (eventLog: EventLog, event: RecordedEvent): RecordedEvent =>
   (event.type === "lost" && event.message !== undefined && eventLog.send(event.message)) || event;
 
 /**
- * Events without which the chosen ones would mislead. A request would seem unanswered without its reply, and a node
- * dead without its restart. Raft's events name neither key nor request, but a strong key is written by them.
+ * Events without which the chosen ones would mislead. A request would seem unanswered without its reply.
+ * Raft's events name neither key nor request, but a strong key is written by them.
  */
 function contextOf(events: readonly RecordedEvent[], all: readonly RecordedEvent[], takesRaft: boolean) {
   const requests = new Set(events.map(requestOf).filter((request) => request !== undefined));
@@ -187,7 +194,7 @@ function contextOf(events: readonly RecordedEvent[], all: readonly RecordedEvent
     const isOfRaft = takesRaft && event.op === "consensus";
     const request = requestOf(event);
     if (request !== undefined) return requests.has(request) && (isReply(event) || isOfRaft);
-    return (event.name === "start" || isOfRaft) && event.at >= from && event.at <= to;
+    return isOfRaft && event.at >= from && event.at <= to;
   });
 }
 

@@ -9,7 +9,7 @@ import { togetherMs } from "../../trace/faults/network.ts";
 import { detailOf, fieldOf, isLab, isLocal } from "../../events/typed.ts";
 import { actsDuring, momentsOf, type TimedFault } from "./timed.ts";
 import type { DrawnFault } from "./types.ts";
-import { lifetimesOf } from "../../trace/faults/intervals.ts";
+import { lifetimesOf, untilSpawn } from "../../trace/faults/intervals.ts";
 
 type Down = Extract<Band, { kind: "down" }>;
 
@@ -47,7 +47,8 @@ export function downFaults(eventLog: EventLog, band: Down, until: TimeMs): Timed
   return [
     {
       fault: { kind: "down", event, node, ...labelled(text), ...(isFatal && { cause: last.id }) },
-      ...momentsOf(eventLog, band, until),
+      // The lane goes on with the first event of the next process.
+      ...momentsOf(eventLog, untilSpawn(band), until),
     },
     ...acts.map((act): TimedFault => ({
       fault: { kind: "act", event: act.id, node, ...labelled(actLabels[act.name]!) },

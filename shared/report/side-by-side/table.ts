@@ -83,11 +83,14 @@ function describeFault({ found }: MatchedFault): string {
 function faultSection(fault: MatchedFault, whole: Samples): Section {
   const { samples, found } = fault;
   const { sides } = found[0]!;
-  const isAside = ({ state, nodes }: NodeGroup) =>
-    state === "running" && sides.length === 1 && !sides[0]!.includes(nodes[0]!);
-  const groups = groupsOf(samples.flat(), sides).sort((a, b) => Number(isAside(a)) - Number(isAside(b)));
+  const unavailable = found.flatMap((each) => each.unavailable);
+  const isAside = ({ state, nodes, remark }: NodeGroup) =>
+    state === "running" && remark !== "while running" && sides.length === 1 && !sides[0]!.includes(nodes[0]!);
+  const groups = groupsOf(samples.flat(), sides, unavailable).sort(
+    (a, b) => Number(isAside(a)) - Number(isAside(b)),
+  );
   const nameOf = (group: NodeGroup) =>
-    groupLabel(group, groups, isAside(group) && groups.length > 1 ? "the others" : undefined);
+    groupLabel(group, isAside(group) && groups.length > 1 ? "the others" : undefined);
   const failures = samples.flat().some(({ failed }) => failed > 0)
     ? groups.map((group) => shareRow(`failed at ${nameOf(group)}`, samples, (each) => countAt(each, group)))
     : [shareRow("failed", samples, (each) => each)];
@@ -126,7 +129,7 @@ function wholeSection(columns: readonly Column[], samples: Samples): Section {
         medianRow(kind, samples, slowestMs),
         timeRow(`ok ${kind}, 99 %`, samples, (each) => each[kind]?.p99Ms, slowestMs),
       ]),
-    timeRow("no success for", samples, ({ longestGapMs }) => longestGapMs),
+    timeRow("no success for", samples, ({ longestStallMs }) => longestStallMs),
   ];
   return { title: "In all", rows };
 }

@@ -36,7 +36,15 @@ function asOf(band: Band, at: TimeMs): Band {
   const { to, endEvent } = (band.to ?? Infinity) > at ? { to: null, endEvent: null } : band;
   if (band.kind === "down") {
     const signs = band.signs.filter((sign) => sign.at <= at);
-    return { ...band, to, endEvent, how: signs.at(-1)!.how, signs };
+    const { spawn, ...rest } = band;
+    return {
+      ...rest,
+      to,
+      endEvent,
+      how: signs.at(-1)!.how,
+      signs,
+      ...(spawn && spawn.at <= at && { spawn }),
+    };
   }
   if (band.kind === "gap") return { ...band, to, endEvent, events: to === null ? null : band.events };
   if (band.kind !== "partition") return { ...band, to, endEvent };

@@ -63,8 +63,8 @@ export const periodsOf = oncePer((all: readonly Interval[]): readonly Period[] =
   return periods;
 });
 
-function periodAt(eventLog: EventLog, moment: Moment): Period {
-  const periods = periodsOf(faultIntervals(eventLog));
+function periodAt(eventLog: EventLog, moment: Moment, all = faultIntervals(eventLog)): Period {
+  const periods = periodsOf(all);
   return periods[lowerBound(periods, ({ from }) => timeOrder(from, moment) <= 0) - 1] ?? periods[0]!;
 }
 
@@ -81,16 +81,17 @@ export const standingFaults = (eventLog: EventLog, at: TimeMs | null): readonly 
   standingAt(eventLog, { at: at ?? Infinity, id: Infinity });
 
 /** One phrase for each fault, including one that the event itself begins. */
-export const faultsAt = (eventLog: EventLog, moment: Moment): readonly string[] =>
-  describeFaults(periodAt(eventLog, moment));
+export const faultsAt = (eventLog: EventLog, moment: Moment, all?: readonly Interval[]): readonly string[] =>
+  describeFaults(periodAt(eventLog, moment, all));
 
 /** The faults at the moment `from`, if there are any, and each change of them until `to`. */
 export function faultsDuring(
   eventLog: EventLog,
   from: TimeMs,
   to: TimeMs,
+  intervals = faultIntervals(eventLog),
 ): { from: Moment; faults: readonly string[] }[] {
-  return periodsOf(faultIntervals(eventLog))
+  return periodsOf(intervals)
     .map((period) => ({ from: period.from, faults: describeFaults(period) }))
     .filter(({ faults }, index, all) => faults.join() !== (all[index - 1]?.faults ?? none).join())
     .filter(({ from: { at }, faults }, index, all) => {

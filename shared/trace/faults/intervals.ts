@@ -15,6 +15,7 @@ import { oncePer } from "../../memoise.ts";
 import type { Mutable } from "../../mutable.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../events/event.ts";
+import { clusterOf } from "../cluster.ts";
 import { type EventLog, Following, insertSorted, type Moment, timeOrder } from "../event-log.ts";
 import {
   foldNetwork,
@@ -45,13 +46,15 @@ export type Interval = {
       /** The partition at its beginning, and after each link or node that it lost. */
       readonly stages: readonly (Moment & { readonly partition: ModelPartition })[];
     })
-  /** The node's process did not run. */
+  /** The node was down, or had not started again. */
   | {
       readonly kind: "down";
       readonly node: NodeId;
       readonly how: DownStatus;
       /** What was known of that before, and since when: a killed node may be removed later. */
       readonly signs: readonly (Moment & { readonly how: DownStatus })[];
+      /** When a program or a real server was spawned again. It has events from then on, but does not serve yet. */
+      readonly spawn?: Moment;
     }
   | { readonly kind: "paused"; readonly node: NodeId }
   /** The recording lacks what the node did (gaps.ts). */
@@ -101,8 +104,9 @@ export const changesFaults = (event: RecordedEvent): boolean =>
   (event.node === labLane &&
     (isOfNetwork(event) || acts.has(event.name) || faultEvent(event.name)?.chip !== undefined));
 
-/** The order to stop begins no interval, but it belongs to the lifetime of its process. */
-export const changesModel = (event: RecordedEvent): boolean => changesFaults(event) || isLab(event, "stop");
+/** The order to stop belongs to the lifetime of its process, and the cluster's kind tells when a node has started. */
+export const changesModel = (event: RecordedEvent): boolean =>
+  changesFaults(event) || isLab(event, "stop", "cluster");
 
 const followerOf = oncePer((eventLog: EventLog) => {
   let changes: RecordedEvent[] = [];
@@ -126,6 +130,12 @@ const followerOf = oncePer((eventLog: EventLog) => {
 
 /** In the order in which they began. The same array until an event arrives that can change it. */
 export const faultIntervals = (eventLog: EventLog): readonly Interval[] => followerOf(eventLog)().intervals;
+
+/** A downtime only for as long as its node had no process. */
+export const untilSpawn = <Each extends Interval>(interval: Each): Each =>
+  interval.kind === "down" && interval.spawn !== undefined
+    ? { ...interval, ...endedBy(interval.spawn) }
+    : interval;
 
 export const lifetimesOf = (eventLog: EventLog): Lifetimes => followerOf(eventLog)().lifetimes;
 
@@ -153,6 +163,8 @@ export class FaultModel {
   readonly #lives = new Map<NodeId, number>();
   /** In a scenario, a disk stays slow or full over a restart. In the lab, its faults end with the process. */
   #isScenario = false;
+  /** The first event of a program or a real server is its spawn. Any other node has started by its first event. */
+  #recordsSpawns = false;
   /** The ids of a scenario's acts on a disk that end with the process all the same. */
   readonly #untilDown = new Set<number>();
   /** Since when the lab has not heard a node. That is a gap until the connection is back. Then an event "gap" tells. */
@@ -195,6 +207,8 @@ export class FaultModel {
     }
     if (event.node !== labLane) return;
     if (event.name === "gap") this.#gap(event);
+    if (event.name === "cluster")
+      this.#recordsSpawns = clusterOf(event).features.some((each) => each === "program" || each === "system");
     this.#followSettings(event);
     if (!isOfNetwork(event)) return;
     foldNetwork(this.#network, event);
@@ -264,12 +278,16 @@ export class FaultModel {
   }
 
   #followProcess({ node, status }: ProcessTurn, event: RecordedEvent): void {
+    const isSpawn = this.#recordsSpawns && event.node !== labLane && this.#statuses.get(node) === "starting";
     this.#statuses.set(node, status);
     const paused = this.#find("paused", node);
     if (status !== "paused") this.#end(event, paused);
     else if (paused.length === 0) this.#begin({ kind: "paused", node, ...begunBy(event) });
+    const [down] = this.#find("down", node);
+    const isOver = down?.spawn !== undefined || !(isSpawn || isDown(status) || status === "starting");
+    if (down !== undefined && isOver) this.#end(event, [down]);
+    else if (down !== undefined && isSpawn) down.spawn = { at: event.at, id: event.id };
     if (isDown(status)) this.#wentDown(node, status, event);
-    else if (status !== "starting") this.#end(event, this.#find("down", node));
     if (event.node !== labLane && event.name === "start") this.#started(event);
   }
 

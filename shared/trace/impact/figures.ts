@@ -65,6 +65,8 @@ export interface Figures extends RequestCount {
   readonly writes: Percentiles | null;
   /** The longest time without a success, from the first request to the last outcome or the end of the span. */
   readonly longestGapMs: number | null;
+  /** The same without idle time: only while requests were pending, or failed one after the other. */
+  readonly longestStallMs: number | null;
   /** When the last failed request began. Null if it outlasted the span, because the next fault may have met it. */
   readonly lastFailedAt: TimeMs | null;
   readonly anomalies: Readonly<Record<AnomalyFact["kind"], number>>;
@@ -96,6 +98,21 @@ function longestGapMs(outcomes: readonly ClientOutcome[], to: TimeMs): number {
     previous = at;
   }
   return longest;
+}
+
+/** Two failures are parts of one stall, unless no request was pending for longer than this between them. */
+const idleMs = 2_000;
+
+function longestStallMs(outcomes: readonly ClientOutcome[], to: TimeMs): number {
+  const busy: ClientOutcome[][] = [];
+  let last: ClientOutcome | undefined;
+  for (const outcome of outcomes.toSorted((a, b) => a.at - b.at)) {
+    if (last === undefined || outcome.at > last.endedAt + (last.isOk || outcome.isOk ? 0 : idleMs))
+      busy.push([]);
+    busy.at(-1)!.push(outcome);
+    if (last === undefined || outcome.endedAt >= last.endedAt) last = outcome;
+  }
+  return busy.reduce((longest, group) => Math.max(longest, longestGapMs(group, to)), 0);
 }
 
 const countOf = (outcomes: readonly ClientOutcome[]): RequestCount => ({
@@ -132,6 +149,7 @@ export function figuresOf(facts: readonly Fact[], { from, to }: TimeSpan): Figur
     reads: percentilesOf(outcomes.filter(({ isOk, kind }) => isOk && kind === "read")),
     writes: percentilesOf(outcomes.filter(({ isOk, kind }) => isOk && kind === "write")),
     longestGapMs: outcomes.length === 0 ? null : longestGapMs(outcomes, to),
+    longestStallMs: outcomes.length === 0 ? null : longestStallMs(outcomes, to),
     lastFailedAt: lastFailed !== undefined && lastFailed.endedAt < to ? lastFailed.at : null,
     anomalies: { "stale read": count("stale read"), conflict: count("conflict"), loss: count("loss") },
     witness: outcomes.find(({ witness }) => witness !== "client")?.witness ?? "client",

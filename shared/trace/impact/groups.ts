@@ -8,19 +8,41 @@ import type { FaultPeriod } from "./phases.ts";
 export interface NodeGroup {
   readonly state: ProcessState;
   readonly nodes: readonly string[];
+  /** "while running": these nodes had another state at another time. Null if all nodes ran throughout. */
+  readonly remark: ProcessState | "while running" | null;
 }
 
-const states: readonly ProcessState[] = ["down", "starting", "paused", "unreachable", "removed", "running"];
+const outages: readonly ProcessState[] = ["down", "starting", "paused", "unreachable", "removed"];
 
-/** Without sides, or with sides that share a node, each running node stands alone. */
-export function groupsOf(columns: readonly Figures[], sides: FaultPeriod["sides"]): NodeGroup[] {
+/**
+ * Without sides, or with sides that share a node, each running node stands alone. The `unavailable` nodes, which did not
+ * run throughout, never share a group with those that did.
+ */
+export function groupsOf(
+  columns: readonly Figures[],
+  sides: FaultPeriod["sides"],
+  unavailable: readonly string[],
+): NodeGroup[] {
   const isDivided = sides.length > 0 && new Set(sides.flat()).size === sides.flat().length;
   const sideOf = (node: string) => (isDivided ? sides.findIndex((side) => side.includes(node)) : node);
-  return states.flatMap((state) => {
-    const asked = new Set(columns.flatMap(({ byState }) => Object.keys(byState[state] ?? {})));
-    const groups = Map.groupBy([...asked].sort(naturalOrder), (node) => state === "running" && sideOf(node));
-    return Array.from(groups.values(), (nodes) => ({ state, nodes }));
+  const askedIn = (state: ProcessState) =>
+    [...new Set(columns.flatMap(({ byState }) => Object.keys(byState[state] ?? {})))].sort(naturalOrder);
+  const others = outages.flatMap((state) => {
+    const nodes = askedIn(state);
+    return nodes.length === 0 ? [] : { state, nodes, remark: state };
   });
+  const interrupted = new Set([...unavailable, ...others.flatMap(({ nodes }) => nodes)]);
+  const remarkOf = (node: string) =>
+    interrupted.has(node) ? "while running" : interrupted.size > 0 ? "running" : null;
+  const running = Map.groupBy(askedIn("running"), (node) => `${sideOf(node)} ${remarkOf(node)}`);
+  return [
+    ...others,
+    ...Array.from(running.values(), (nodes): NodeGroup => ({
+      state: "running",
+      nodes,
+      remark: remarkOf(nodes[0]!),
+    })),
+  ];
 }
 
 export function countAt({ byState }: Figures, { state, nodes }: NodeGroup): RequestCount {
@@ -29,9 +51,6 @@ export function countAt({ byState }: Figures, { state, nodes }: NodeGroup): Requ
   return { requests: sum("requests"), failed: sum("failed"), unknown: sum("unknown") };
 }
 
-/** "nodes 2, 4 (down)". The state is left out if all groups were running. */
-export const groupLabel = (
-  group: NodeGroup,
-  all: readonly NodeGroup[],
-  name = nodesLabel(group.nodes),
-): string => (all.every(({ state }) => state === "running") ? name : `${name} (${group.state})`);
+/** "nodes 2, 4 (down)". */
+export const groupLabel = ({ nodes, remark }: NodeGroup, name = nodesLabel(nodes)): string =>
+  remark === null ? name : `${name} (${remark})`;

@@ -51,7 +51,10 @@ export const anomalyLabels = [
 const describeUnknown = ({ unknown }: RequestCount): string => withCommas(unknown);
 
 /** Most anomalies have a row only if one was found, because not every kind of node is searched for them. */
-function rowsOf(columns: readonly Figures[], { sides, findsStaleReads = false }: FaultImpact): TableRow[] {
+function rowsOf(
+  columns: readonly Figures[],
+  { sides, unavailable, findsStaleReads = false }: FaultImpact,
+): TableRow[] {
   const row = (
     label: string,
     text: (each: Figures) => string,
@@ -63,11 +66,11 @@ function rowsOf(columns: readonly Figures[], { sides, findsStaleReads = false }:
   });
   const badRow = (label: string, count: (each: Figures) => number) =>
     row(label, (each) => withCommas(count(each)), count);
-  const groups = columns.some(({ failed }) => failed > 0) ? groupsOf(columns, sides) : [];
+  const groups = columns.some(({ failed }) => failed > 0) ? groupsOf(columns, sides, unavailable) : [];
   const inDoubt = groups.filter((group) => columns.some((each) => countAt(each, group).unknown > 0));
   const partRow = (group: NodeGroup, text: (count: RequestCount) => string, isBad: boolean): TableRow => ({
     ...row(
-      `at ${groupLabel(group, groups)}`,
+      `at ${groupLabel(group)}`,
       (each) => text(countAt(each, group)),
       (each) => (isBad ? countAt(each, group).failed : 0),
     ),
@@ -85,7 +88,7 @@ function rowsOf(columns: readonly Figures[], { sides, findsStaleReads = false }:
         row(`ok ${kind}, median`, (each) => describeMs(each[kind]?.medianMs)),
         row(`ok ${kind}, 99 %`, (each) => describeMs(each[kind]?.p99Ms)),
       ]),
-    row("no success for", ({ longestGapMs }) => describeMs(longestGapMs)),
+    row("no success for", ({ longestStallMs }) => describeMs(longestStallMs)),
     ...anomalyLabels
       .filter(
         ([kind]) =>

@@ -127,14 +127,19 @@ function diskAct(node: string, detail: DetailOf<"disk">): Act {
   const faults = describeDiskFaults(detail).join("; ").replace("the disk is full", "full");
   if (faults !== "") return fault(`Disk of ${node}: ${faults}`, { begins: `disk ${node}` });
   if (detail.only !== undefined) return fault(`One fault of the disk of ${node} ended`, { ends: [] });
-  return fault(`Disk of ${node} healed`, { ends: [`disk ${node}`, `lasting-disk ${node}`] });
+  return fault(`Disk of ${node} healed`, { ends: [`disk ${node}`, `lasting-disk ${node}`, `tear ${node}`] });
 }
 
-/** The act in a scenario, where a fault of a disk outlasts the process, unless it is a failure or says otherwise. */
+/**
+ * The act in a scenario, where a fault of a disk outlasts the process, unless it is a failure or says otherwise. A tear
+ * lasts until the next kill.
+ */
 export function inScenario(act: Act, event: RecordedEvent): Act {
   const { node, slow, full, untilDown, tear, rot } = detailOf(event, "disk");
-  const outlasts = Boolean(tear) || Boolean(rot) || (untilDown !== true && (Boolean(slow) || Boolean(full)));
-  return outlasts ? { ...act, begins: `lasting-disk ${node}` } : act;
+  const outlasts = Boolean(rot) || (untilDown !== true && (Boolean(slow) || Boolean(full)));
+  return outlasts || tear === true
+    ? { ...act, begins: `${outlasts ? "lasting-disk" : "tear"} ${node}` }
+    : act;
 }
 
 function otherAct(event: RecordedEvent, node: string): Act | null {

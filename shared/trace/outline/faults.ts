@@ -4,8 +4,7 @@
  * still lasts, has the first seconds after it.
  *
  * Acts decide which rows exist. The fault model (./fault-stream.ts) decides how long a fault lasted: a kill outlasts
- * the restart command, and a partition may end without a heal. The span of a kill still ends at the restart command,
- * because the node is starting from then on. A fault without an interval lasts from act to act.
+ * the restart command, and a partition may end without a heal. A fault without an interval lasts from act to act.
  */
 import type { TimeMs } from "../../ids.ts";
 import { duration } from "../../text/time.ts";
@@ -156,8 +155,10 @@ export class Faults {
     if (isLab(event, "step")) this.#isScenario.value = true;
     if (isLab(event, "node-added") && this.#founders.delete(node)) return;
     if (isLab(event, "connected") || isProcessStart(event)) return this.#started(event, node);
-    if (isExit(event))
-      for (const id of this.#end([`disk ${node}`], event.at)) this.#closeWithNode(id, event.at);
+    if (isExit(event)) {
+      const ended = exitOf(event)!.status === "killed" ? [`disk ${node}`, `tear ${node}`] : [`disk ${node}`];
+      for (const id of this.#end(ended, event.at)) this.#closeWithNode(id, event.at);
+    }
     if ((isExit(event) || isLab(event, "disconnected")) && this.#isForeseen(event, node)) return;
     if (isLab(event, "heal") && !this.#isHealing(event)) return;
     // Before the first row, nothing has happened at the other speed.
@@ -182,7 +183,7 @@ export class Faults {
       const { kind } = intervals[0]!;
       if (kind === "disk" && !isLab(event, "disk")) this.#closeWithNode(id, to);
       else {
-        if (kind !== "down") this.#endSpan(id, to);
+        this.#endSpan(id, to);
         this.#close(id, to, kind === "down" && isLab(event, "node-removed"));
       }
     }

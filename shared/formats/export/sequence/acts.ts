@@ -5,12 +5,12 @@ import { faultLabel, nodesLabel } from "../../../trace/faults/labels.ts";
 import { type Fault, standingAt } from "../../../trace/faults/in-force.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { labNotes } from "../../../events/names.ts";
-import { isDown } from "../../../trace/faults/processes.ts";
+import { isDown, isProcessStart } from "../../../trace/faults/processes.ts";
 import { sentenceOf, stepText } from "../../../trace/words/sentences.ts";
 import { isSketched, laneName } from "../../../trace/imported/sketched.ts";
 import { detailOf } from "../../../events/typed.ts";
 import type { CaptionRow, FaultRow } from "./types.ts";
-import { changesFaults } from "../../../trace/faults/intervals.ts";
+import { changesFaults, faultIntervals } from "../../../trace/faults/intervals.ts";
 
 /** The marks and the faults say all that these events do. */
 const silent: ReadonlySet<string> = new Set([
@@ -33,14 +33,28 @@ function describeBegin(eventLog: EventLog, fault: Fault): string {
   return `network cut: ${cut.length === across ? groups.map(nodesLabel).join(" | ") : faultLabel(fault)}`;
 }
 
-/** Null when another row tells it: the mark of a restart, or the fault that takes its place. */
-function describeEnd(eventLog: EventLog, fault: Fault, standing: readonly Fault[]): string | null {
+/**
+ * Null when another row tells it: the mark of a restart, or the fault that takes its place. A program or a server has
+ * that mark at its spawn, and is ready later.
+ */
+function describeEnd(
+  eventLog: EventLog,
+  fault: Fault,
+  standing: readonly Fault[],
+  by: number,
+): string | null {
   if (fault.kind === "partition")
     return standing.some(({ kind }) => kind === "partition") ? null : "network healed";
   if (fault.kind === "rule") return `rule ended: ${fault.how}`;
   if (fault.kind !== "process") return `ended: ${faultLabel(fault)}`;
   const isReplaced = standing.some((other) => other.kind === "process" && other.node === fault.node);
-  return fault.status === "paused" && !isReplaced ? `${laneName(eventLog, fault.node)} goes on` : null;
+  if (isReplaced) return null;
+  const name = laneName(eventLog, fault.node);
+  if (fault.status === "paused") return `${name} goes on`;
+  const ended = faultIntervals(eventLog).find(({ endEvent }) => endEvent === by);
+  return ended?.kind === "down" && ended.spawn !== undefined && isProcessStart(eventLog.event(by)!)
+    ? `${name} is ready`
+    : null;
 }
 
 /** Follows the lab's events in their order. */
@@ -65,7 +79,7 @@ export class Acts {
     const changes = [
       ...without(before, standing).map((fault) => ({
         fault,
-        phrase: describeEnd(eventLog, fault, standing),
+        phrase: describeEnd(eventLog, fault, standing, moment.id),
       })),
       ...without(standing, before).map((fault) => ({ fault, phrase: describeBegin(eventLog, fault) })),
     ].filter(({ phrase }) => phrase !== null);

@@ -1,15 +1,19 @@
 import { expect, it } from "vitest";
+import { outageOf } from "../../../../shared/explain/causes/undelivered.ts";
+import { ClaimChecker } from "../../../../shared/explain/claims/checker.ts";
 import { asKey, asRequestId } from "../../../../shared/ids.ts";
 import { sideBySide } from "../../../../shared/report/side-by-side/table.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
+import { bands } from "../../../../shared/trace/faults/bands.ts";
 import { standingFaults } from "../../../../shared/trace/faults/in-force.ts";
 import { faultLabel } from "../../../../shared/trace/faults/labels.ts";
 import { tableOfRow } from "../../../../shared/trace/impact/table.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { runFigures } from "../../../../shared/trace/outline/run-figures.ts";
+import { justBefore } from "../../../../shared/trace/search/subject.ts";
 import { sweepSeeds } from "../../../sweep.ts";
 import { TraceBuilder } from "../events.ts";
-import { checkOverlappingFaults } from "./overlapping.ts";
+import { checkOverlappingFaults, exported } from "./overlapping.ts";
 
 it.each(sweepSeeds(3))(
   "all views and exports agree with the nodes' own states: seed %i",
@@ -17,8 +21,9 @@ it.each(sweepSeeds(3))(
 );
 
 /** A recording of the nodes A, B and C, whose times are given in seconds. */
-function session(outcomes: "own" | "all" = "all") {
+function session(outcomes: "own" | "all" = "all", kind?: "program" | "system") {
   const trace = new TraceBuilder();
+  if (kind !== undefined) trace.lab("cluster", { kind, features: [kind], nodes: ["A", "B", "C"] });
   for (const node of ["A", "B", "C"]) {
     trace.lab("node-added", { node, outcomes });
     trace.lab("node-started", { node, life: 1 });
@@ -53,13 +58,92 @@ it("shows a kill until the node has started, and keeps the figures of the JSON f
   at(1.25).lab("restart", { node: "A" });
   refused(2, "A");
   expect(lines()).toEqual(["A killed", "A restarted"]);
-  at(4).lab("node-started", { node: "A", life: 2 });
+  const ready = at(4).lab("node-started", { node: "A", life: 2 });
   expect(lines()).toEqual(["A killed for 3 s", "A restarted"]);
+  expect(rows()[0]!.subject.span!.to).toBe(justBefore(ready.at));
   expect(tableOfRow(rows()[0]!)!.headline).toBe("1 of 1 request failed during this fault.");
   expect(runFigures(trace.events)).toMatchObject({
     faults: [{ during: { requests: 0 } }],
     intervals: [{ durationMs: 3_000, during: { byState: { starting: { A: { failed: 1 } } } } }],
   });
+});
+
+it.each(["program", "system"] as const)("shows the kill of a %s until it is ready, not spawned", (kind) => {
+  const { trace, at, lines, served } = session("all", kind);
+  served(0.5, "B");
+  const kill = at(1).lab("kill", { node: "A" });
+  at(2).lab("restart", { node: "A" });
+  const spawn = at(2.5).local("A", "start");
+  served(3, "B");
+  const ready = at(4).lab("node-started", { node: "A", life: 2 });
+  served(5, "B");
+  const eventLog = EventLog.of(trace.events);
+  expect(lines()).toEqual(["A killed for 3 s", "A restarted"]);
+  expect(bands(eventLog)[0]).toMatchObject({ from: kill.at, to: ready.at });
+  expect(standingFaults(eventLog, ready.at - 1).map(faultLabel)).toEqual(["A killed"]);
+  expect(runFigures(trace.events)).toMatchObject({
+    faults: [{ during: { requests: 0 } }],
+    intervals: [{ durationMs: 3_000, during: { requests: 1 } }],
+  });
+  const meanwhile = trace.events.find(({ at: time }) => time > spawn.at)!;
+  const { claims } = outageOf(eventLog, "A", meanwhile, meanwhile)!;
+  expect(claims[0]).toMatchObject({ kind: "down", at: meanwhile.id });
+  expect(new ClaimChecker(trace.events).refute(claims[0]!)).toBeNull();
+  for (const format of ["mermaid", "plantuml"] as const)
+    expect(exported(eventLog, format)).toMatch(/A killed[^]*A is ready/);
+  // The history of a program needs its messages.
+  if (kind === "program") return;
+  const stop = /:f :stop,.*:time (\d+)/.exec(exported(eventLog, "edn"))!;
+  expect(Number(stop[1]) / 1e6, "a history ends it at the spawn").toBeCloseTo(2_000, -1);
+});
+
+it("begins another downtime when a spawned server ends before it is ready", () => {
+  const { at, lines } = session("all", "system");
+  at(1).lab("kill", { node: "A" });
+  at(2).lab("restart", { node: "A" });
+  at(2).local("A", "start");
+  at(3).lab("exited", { node: "A", code: 1, signal: null, expected: false });
+  at(4).lab("restart", { node: "A" });
+  at(4).local("A", "start");
+  at(6).lab("node-started", { node: "A", life: 3 });
+  expect(lines()).toEqual(["A killed for 2 s", "A restarted", "A crashed for 3 s", "A restarted"]);
+});
+
+it("ends a tear with the kill that it turns into a power cut", () => {
+  const { trace, at, rows } = session();
+  at(1).lab("step", { number: 1 });
+  at(1).lab("disk", { node: "A", tear: true });
+  at(3).lab("kill", { node: "A" });
+  at(3).lab("exited", { node: "A", code: null, signal: "SIGKILL" });
+  at(4).lab("restart", { node: "A" });
+  at(5).lab("node-started", { node: "A", life: 2 });
+  expect(rows()[0]!.outcome).toBe("until the node went down");
+  expect(runFigures(trace.events).intervals.map(({ durationMs }) => durationMs)).toEqual([2_000, 2_000]);
+});
+
+it("counts no idle time as a time without success", () => {
+  const { trace, compared, served, refused } = session();
+  served(1, "A");
+  for (const second of [20, 20.5, 21.5, 40]) refused(second, "B");
+  served(60, "A");
+  expect(compared().sections[0]!.rows.at(-1)).toMatchObject({ cells: [{ text: "1.5 s" }] });
+  expect(runFigures(trace.events).whole.longestGapMs).toBeCloseTo(59_000, -1);
+});
+
+it("never lists a dead node among the running ones, also if the load avoids it", () => {
+  const { at, rows, compared, served } = session();
+  served(0.5, "B");
+  at(1).lab("kill", { node: "A" });
+  served(2, "B");
+  at(3).lab("kill", { node: "B" });
+  served(4, "C", false);
+  const parts = tableOfRow(rows()[0]!)!.rows.filter(({ isPart }) => isPart);
+  expect([...parts, ...compared().sections[0]!.rows].map(({ label }) => label)).toEqual([
+    "at B (while running)",
+    "at C (running)",
+    "failed at B (while running)",
+    "failed at the others (running)",
+  ]);
 });
 
 it("shows a kill beyond a start that fails", () => {
@@ -95,9 +179,11 @@ it("never counts a second dead node among the others", () => {
     [...parts, ...compared().sections[0]!.rows].map(({ label, cells }) => `${label}: ${cells.at(-1)!.text}`),
   ).toEqual([
     "at A, B (down): 2 of 2",
-    "at B, C (running): 0 of 2",
+    "at B (while running): 0 of 1",
+    "at C (running): 0 of 1",
     "failed at A, B (down): 2 of 2",
-    "failed at the others (running): 0 of 2",
+    "failed at B (while running): 0 of 1",
+    "failed at the others (running): 0 of 1",
   ]);
 });
 

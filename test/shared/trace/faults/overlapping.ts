@@ -8,6 +8,7 @@ import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { outageOf } from "../../../../shared/explain/causes/undelivered.ts";
 import { writers } from "../../../../shared/formats/export/writers.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
+import { oncePer } from "../../../../shared/memoise.ts";
 import { faultSentences } from "../../../../shared/pictures/handouts/diagram/caption.ts";
 import { duration } from "../../../../shared/text/time.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
@@ -17,11 +18,14 @@ import { Causality } from "../../../../shared/trace/order/causality.ts";
 import { chartOf, factsOf, outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { runFigures } from "../../../../shared/trace/outline/run-figures.ts";
 import { modelAt } from "../../../../shared/trace/state/model.ts";
+import { exported as diagramText } from "../../formats/export/sessions.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 
 /** The record has a start up to so much too late. */
 const tickMs = 0.125;
 const nodes = ["node-1", "node-2", "node-3", "node-4", "node-5"];
+
+const eventFormats = ["jsonl", "csv", "shiviz", "perfetto", "chrome", "otel"] as const;
 
 interface Stretch {
   readonly node: string;
@@ -151,11 +155,25 @@ function checkFaults({ eventLog, record, outages }: Played): void {
   }
 }
 
-/** Most formats mark each event with the active faults. A history has the times of its nemesis. */
+const causalityOf = oncePer((eventLog: EventLog) => new Causality(eventLog));
+
+export function exported(
+  eventLog: EventLog,
+  format: keyof typeof writers | "tikz",
+  isWanted: (event: RecordedEvent) => boolean = () => true,
+): string {
+  const source = { name: "Test", eventLog, causality: causalityOf(eventLog), isWanted };
+  if (format === "tikz") return diagramText(format, source);
+  const pieces = [...writers[format]({ ...source, warn: () => undefined })];
+  return Buffer.concat(pieces.map((each) => Buffer.from(each))).toString();
+}
+
+/**
+ * Most formats mark each event with the active faults, and TikZ has their times in its caption. A history has the
+ * times of its nemesis.
+ */
 function checkExports({ eventLog, outages }: Played): void {
-  const source = { name: "Test", eventLog, causality: new Causality(eventLog), warn: () => undefined };
-  const write = (format: keyof typeof writers, isWanted: (event: RecordedEvent) => boolean): string =>
-    Buffer.concat([...writers[format]({ ...source, isWanted })].map((each) => Buffer.from(each))).toString();
+  const write = exported.bind(null, eventLog);
   const nemesis = [...write("edn", () => true).matchAll(/:nemesis,? :f :(\w+),? :value (.*) :time (\d+)/g)];
   const ofNodes = eventLog.all.filter(({ node, type }) => node !== "lab" && type !== "lost");
   for (const [name, same] of Map.groupBy(outages, ({ node, status }) => `${node} ${status}`)) {
@@ -166,11 +184,33 @@ function checkExports({ eventLog, outages }: Played): void {
       clear.findLast(({ at }) => at < border)!,
       clear.find(({ at }) => at > border)!,
     ]);
-    for (const format of ["jsonl", "csv", "shiviz", "perfetto", "chrome", "otel"] as const)
+    // A message would bring its other end into a diagram.
+    const locals = clear.filter(({ type, request }) => type === "local" && request === undefined);
+    for (const format of eventFormats)
       for (const probe of probes)
         expect(write(format, (event) => event === probe).includes(name), `${format}: ${name}`).toBe(
           isActive(probe),
         );
+    for (const [index, { node, status, from, to }] of same.entries()) {
+      const around = (event: RecordedEvent) => probes.slice(4 * index, 4 * index + 4).includes(event);
+      const words = [...write("tikz", around).matchAll(/\\vphantom\{x\}(.*)\}\};/g)].map(([, text]) => text);
+      const times = new RegExp(`${name} \\(from ([\\d.]+) s to ([\\d.]+) s\\)`).exec(words.join(" "));
+      expect(times?.slice(1).map((seconds) => eventLog.first + 1_000 * Number(seconds))).toEqual(
+        [from, to].map((at) => expect.closeTo(at, -1)),
+      );
+      // A sequence diagram has no times. It must show both ends, and no end between two events within the fault.
+      const isKilledNext = outages.some((each) => each.node === node && each.from === to);
+      const end = status === "killed" ? "restart" : `${node} ${isKilledNext ? "killed" : "goes on"}`;
+      const inner = locals.filter(({ at }) => from < at && at < to);
+      const within = (event: RecordedEvent) => event === inner[0] || event === inner.at(-1);
+      const note = new RegExp(`${name}[^]*over n${nodes.indexOf(node)}\\b.*${end}`);
+      for (const format of ["mermaid", "plantuml"] as const) {
+        expect(write(format, around)).toMatch(note);
+        if (inner.length === 0) continue;
+        expect(write(format, within)).toContain(name);
+        expect(write(format, within)).not.toMatch(note);
+      }
+    }
     // Each operation of the nemesis has two lines.
     const shadedMs = nemesis
       .filter(([, , value]) => value!.includes(name))

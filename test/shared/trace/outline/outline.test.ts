@@ -123,7 +123,7 @@ it.each(["node.kill", "node.pause", "partition.make"] as const)(
   },
 );
 
-it("says what ended a full disk, and ends the span of the crash while the node is down", async () => {
+it("says what ended a full disk, and ends the span of the crash just before the node has started", async () => {
   const { lab } = await started();
   await lab.call("disk.fault", { node: "node-2", fault: { kind: "full" } });
   await lab.call("data.put", write);
@@ -133,7 +133,8 @@ it("says what ended a full disk, and ends the span of the crash while the node i
   const [full, crash, restart] = outlineOf(eventLog).rows.filter(({ kind }) => kind === "fault");
   const { to } = crash!.subject.span!;
   expect(full!.outcome).toBe("until the node went down");
-  expect(to).toBeLessThan(restart!.at);
+  expect(to).toBeGreaterThan(restart!.at);
+  expect(standingFaults(eventLog, to + 0.01)).toEqual([]);
   expect(standingFaults(eventLog, to).map(faultLabel)).toEqual([crash!.title]);
 });
 
