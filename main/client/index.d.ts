@@ -2209,6 +2209,8 @@ export interface Figures extends RequestCount {
   readonly writes: Percentiles | null;
   /** The longest time without a success, from the first request to the last outcome or the end of the span. */
   readonly longestGapMs: number | null;
+  /** The same without idle time: only while requests were pending, or failed one after the other. */
+  readonly longestStallMs: number | null;
   /** When the last failed request began. Null if it outlasted the span, because the next fault may have met it. */
   readonly lastFailedAt: TimeMs | null;
   readonly anomalies: Readonly<Record<AnomalyFact["kind"], number>>;

@@ -1,6 +1,9 @@
 /**
  * The streaming form of the fault model (../faults/intervals.ts): its state as of the event that the outline is taking.
  * It keeps only the few events that change the model, and folds them again when the journal has undone one.
+ *
+ * So it grows with the faults, unlike the rows. Whoever holds an outline keeps these events anyway: an event log, or the
+ * keyframes of a long session.
  */
 import type { RecordedEvent } from "../../events/event.ts";
 import { changesModel, FaultModel } from "../faults/intervals.ts";
