@@ -1,10 +1,10 @@
 /** What each node has believed about each other node over time, for the stripes under the lanes. */
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import { none } from "../../shared/lists.ts";
-import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { Following, type EventLog } from "../../shared/trace/event-log.ts";
 import type { MemberStatus } from "../../shared/events/names.ts";
-import { isDown, turnOf } from "../../shared/trace/faults/processes.ts";
+import { type Band, bands } from "../../shared/trace/faults/bands.ts";
 import { detailOf } from "../../shared/events/typed.ts";
 
 export interface BeliefChange {
@@ -16,10 +16,11 @@ export interface BeliefChange {
 export class BeliefIndex {
   readonly #eventLog: EventLog;
   readonly #following: Following;
-  /** Changes by "about observer". */
-  #changes = new Map<string, BeliefChange[]>();
-  /** For each observer, the times at which its processes ended, in the order in which the events arrived. */
-  #ends = new Map<NodeId, TimeMs[]>();
+  /** By "about observer": the reported beliefs, and the same with their ends for these bands. */
+  readonly #pairs = new Map<
+    string,
+    { beliefs: BeliefChange[]; changes?: BeliefChange[]; bands?: readonly Band[] }
+  >();
 
   constructor(eventLog: EventLog) {
     this.#eventLog = eventLog;
@@ -34,12 +35,22 @@ export class BeliefIndex {
   /** Changes of one observer's belief about a node, oldest first. */
   of(about: NodeId, observer: NodeId): readonly BeliefChange[] {
     this.#following.catchUp();
-    return this.#changes.get(`${about} ${observer}`) ?? none;
+    const [pair, all] = [this.#pairs.get(`${about} ${observer}`), bands(this.#eventLog)];
+    if (pair === undefined) return none;
+    if (pair.bands !== all) {
+      const ends = all
+        .filter((band) => (band.kind === "down" || band.kind === "gap") && band.node === observer)
+        .flatMap((band) => (band.kind === "down" ? band.signs.map(({ at }) => at) : band.from));
+      pair.changes = [...pair.beliefs, ...ends.map((at) => ({ at, status: null }))].sort(
+        (a, b) => a.at - b.at,
+      );
+      pair.bands = all;
+    }
+    return pair.changes!;
   }
 
   #begin(): void {
-    this.#changes.clear();
-    this.#ends.clear();
+    this.#pairs.clear();
     for (const event of this.#eventLog.lasting) this.#take(event);
   }
 
@@ -48,34 +59,12 @@ export class BeliefIndex {
   }
 
   #take(event: RecordedEvent): void {
-    const turn = turnOf(event, () => undefined);
-    if (turn !== null && isDown(turn.status)) return this.#ended(turn.node, event.at);
-    if (event.node === labLane && event.name === "gap") {
-      const { node, from = event.at } = detailOf(event, "gap");
-      return this.#ended(node as NodeId, from);
-    }
     if (event.op !== "membership" || event.name !== "member") return;
     const { about, status } = detailOf(event, "member");
     if (about === undefined || status === undefined) return;
     const name = `${about} ${event.node}`;
-    const changes = this.#changes.get(name) ?? [];
-    this.#changes.set(name, changes);
-    const next = changes[insert(changes, { at: event.at, status }) + 1]?.at ?? Infinity;
-    // The last events of a process may arrive after the event of its end.
-    const ends = (this.#ends.get(event.node) ?? []).filter((at) => at >= event.at && at < next);
-    if (ends.length > 0) insert(changes, { at: Math.min(...ends), status: null });
+    const beliefs = this.#pairs.get(name)?.beliefs ?? [];
+    beliefs.push({ at: event.at, status });
+    this.#pairs.set(name, { beliefs });
   }
-
-  #ended(observer: NodeId, at: TimeMs): void {
-    this.#ends.set(observer, [...(this.#ends.get(observer) ?? []), at]);
-    for (const [name, changes] of this.#changes)
-      if (name.endsWith(` ${observer}`)) insert(changes, { at, status: null });
-  }
-}
-
-/** Inserts a change in the order of time and returns its index. */
-function insert(changes: BeliefChange[], change: BeliefChange): number {
-  const index = changes.findLastIndex(({ at }) => at <= change.at) + 1;
-  changes.splice(index, 0, change);
-  return index;
 }

@@ -4,7 +4,7 @@ import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { operationOf } from "../../../trace/clients/clients.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
-import { detailOf } from "../../../events/typed.ts";
+import { bands } from "../../../trace/faults/bands.ts";
 import { valueText } from "../../../trace/words/words.ts";
 import { fieldsOf, workloadIn } from "../trace/session.ts";
 import { valueLabel } from "../../../pictures/story/labels.ts";
@@ -46,11 +46,11 @@ export function programValues(eventLog: EventLog, { way, events }: Chosen): Valu
       if (arrival !== undefined) held.set(arrival, value);
     }
   }
-  // A killed program has forgotten everything.
-  const kills = eventLog.lab
-    .filter(({ name }) => name === "kill")
-    .map((kill) => ({ ...kill, node: detailOf(kill, "kill").node as NodeId }));
-  const all = [...held.keys(), ...kills].sort(timeOrder).map((event): Change => {
+  // A program forgets everything when its process ends.
+  const ends = bands(eventLog).flatMap((band) =>
+    band.kind === "down" ? eventLog.withIds([band.event]).map((end) => ({ ...end, node: band.node })) : [],
+  );
+  const all = [...held.keys(), ...ends].sort(timeOrder).map((event): Change => {
     const value = held.get(event);
     return { event, values: value === undefined ? [] : [value] };
   });

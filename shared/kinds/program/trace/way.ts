@@ -3,8 +3,7 @@ import { oncePer } from "../../../memoise.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound, programOrder, timeOrder } from "../../../trace/event-log.ts";
 import { Carriers, elementOf } from "./carriers.ts";
-import { fieldOf } from "../../../events/typed.ts";
-import { isExit } from "../../../trace/faults/processes.ts";
+import { bands } from "../../../trace/faults/bands.ts";
 
 /** Only so many events are read, so that a click is answered at once in a session of any length. */
 const eventsMax = 100_000;
@@ -34,12 +33,15 @@ function wayOfElement(eventLog: EventLog, request: RecordedEvent, element: strin
   const carriers = carriersOf(eventLog);
   const holders = new Set<unknown>([request.node]);
   const underWay = new Map<unknown, RecordedEvent>();
+  const ended = new Map(
+    bands(eventLog).flatMap((band) => (band.kind === "down" ? [[band.event, band.node]] : [])),
+  );
   const lossyLinks = new Set<string>();
   const sends: RecordedEvent[] = [];
   for (const event of events) {
-    const { type, node, peer, message, name } = event;
+    const { type, node, peer, message } = event;
     // A program starts again without memory.
-    if (event.op === "lab" && (name === "kill" || isExit(event))) holders.delete(fieldOf(event, "node"));
+    holders.delete(ended.get(event.id));
     if (type === "receive" && underWay.has(message) && !holders.has(node)) {
       holders.add(node);
       sends.push(underWay.get(message)!);
