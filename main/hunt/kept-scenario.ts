@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { z } from "zod";
 import { badInput } from "../../shared/contract/errors.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { codePathsOf } from "../../shared/scenario/code-files.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import { dialectOf } from "../../shared/kinds/dialects.ts";
@@ -17,6 +18,7 @@ import { readScenario } from "../scenario/read-scenario.ts";
 import { fullPathsOf, withRelativePaths } from "../scenario/relative-paths.ts";
 import { runFiles } from "../scenario/run-file-names.ts";
 import { type RunFacts, RunFiles } from "../scenario/run-files.ts";
+import { SessionFile } from "../sessions/file.ts";
 import { codeFlag } from "./describe-gap.ts";
 import { violatedRunIn } from "./failed-run.ts";
 import { LedgerProblem, readLedger, type SmallestPlan } from "./ledger-file.ts";
@@ -70,7 +72,7 @@ export function keptScenario(folder: string, file: string, algorithm: string | u
     ...read.scenario,
     ...titleOf(read.scenario, run, folder, rate),
     seed,
-    ...(planned && { planned: dialectOf(cluster).keptPlan?.(planned) ?? planned }),
+    ...(planned && { planned: dialectOf(cluster).keptPlan?.(planned, eventsOfRun(folder)) ?? planned }),
     ...(rarePaths !== takesRarePaths(read.scenario) && { rarePaths }),
     cluster: withAlgorithm(read.scenario.cluster, algorithm, folder),
   };
@@ -90,6 +92,19 @@ export function keptScenario(folder: string, file: string, algorithm: string | u
     rate,
     paths: fullPathsOf(located),
   };
+}
+
+/** A recording that is missing or damaged is no reason to refuse the run. */
+function* eventsOfRun(folder: string): Iterable<RecordedEvent> {
+  let session: SessionFile | undefined;
+  try {
+    session = SessionFile.open(join(folder, runFiles.session), false);
+    for (const page of session.pages()) yield* page;
+  } catch {
+    // Every loss of the plan then waits.
+  } finally {
+    session?.close();
+  }
 }
 
 /** The ledger of the hunt around the run has it. A damaged ledger is no reason to refuse the run. */

@@ -42,9 +42,9 @@ export interface Dialect extends Judging {
   /** Replaces the whole plan of a storm. */
   faults?(scenario: Scenario, draw: Draw): Plan["faults"];
   watch?(cluster: Cluster): KindWatch;
-  awaitedFault?(scenario: Scenario, run: RunActivity): AwaitedFault | undefined;
-  /** The plan of a failed run, as it is kept for a test. */
-  keptPlan?(plan: Plan): Plan;
+  awaitedFaults?(scenario: Scenario, run: RunActivity): AwaitedFault[];
+  /** The plan of a failed run, as it is kept for a test. `events` are those of that run. */
+  keptPlan?(plan: Plan, events: Iterable<RecordedEvent>): Plan;
   /** The time after each step that does not set one, and after the last. By default, none. */
   stepGapMs?(scenario: Scenario): TimeMs;
 

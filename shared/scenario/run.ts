@@ -43,7 +43,7 @@ export class ScenarioRun {
   readonly #acts: Acts;
   readonly #steps: Steps;
   readonly #planned: Planned;
-  readonly #awaited: AwaitedFault | undefined;
+  readonly #awaited: readonly AwaitedFault[];
   readonly #load: FreeLoad | ReplayedLoad | undefined;
   readonly #ending: Ending;
   /** False when most expectations judge the run as it was before its ending. */
@@ -96,7 +96,7 @@ export class ScenarioRun {
     const Load = scenario.load?.replay ? ReplayedLoad : FreeLoad;
     this.#load = realTime && scenario.load && new Load(scenario, seedsOf(seed).loadSeed, client, this.#acts);
     const calm = realTime ? 0 : (scenario.calm ?? 0);
-    this.#awaited = dialect.awaitedFault?.(scenario, this.#acts);
+    this.#awaited = dialect.awaitedFaults?.(scenario, this.#acts) ?? [];
     this.#planned = new Planned({ ...parts, plan: planOf(scenario, seed), calm, awaited: this.#awaited });
     this.#ending = new Ending({ ...parts, scenario, client, dialect });
     this.#showsEnding = realTime?.showsEnding ?? false;
@@ -206,7 +206,7 @@ export class ScenarioRun {
         for (const event of input.events) {
           this.#cluster.see(event);
           this.#steps.see(event);
-          this.#awaited?.see(event);
+          for (const fault of this.#awaited) fault.see(event);
         }
         return;
       case "returned":

@@ -149,7 +149,15 @@ const loadSchema = z.strictObject({
 
 /** Faults and operations with fixed times: the result of a storm and a load for one seed. The minimiser writes them. */
 const plannedSchema = z.strictObject({
-  faults: z.array(z.strictObject({ at: duration, do: actionSchema })).default([]),
+  faults: z
+    .array(
+      z.strictObject({
+        at: duration,
+        do: actionSchema,
+        awaitLoss: duration.optional().describe("For this loss of answers, in place of the plan's."),
+      }),
+    )
+    .default([]),
   operations: z.array(z.strictObject({ at: duration, client: z.string(), do: actionSchema })).default([]),
   until: duration
     .optional()
@@ -160,7 +168,7 @@ const plannedSchema = z.strictObject({
   awaitLoss: duration
     .optional()
     .describe(
-      "Real servers: if the last loss of answers has hit nothing by its end, it waits up to this long for its request.",
+      "Real servers: if a loss of answers has hit nothing by its end, it waits up to this long for its request.",
     ),
 });
 export type Plan = z.infer<typeof plannedSchema>;

@@ -115,7 +115,11 @@ function plannedSource({
   return given({
     faults: isEmpty(faults)
       ? undefined
-      : faults.map(({ at, do: action }) => ({ at: durationText(at), do: actionSource(action) })),
+      : faults.map((fault) => ({
+          at: durationText(fault.at),
+          do: actionSource(fault.do),
+          ...(fault.awaitLoss !== undefined && { awaitLoss: durationText(fault.awaitLoss) }),
+        })),
     operations: isEmpty(operations)
       ? undefined
       : operations.map(({ at, client, do: action }) => ({

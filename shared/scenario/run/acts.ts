@@ -11,6 +11,7 @@ import { labActions } from "../schema/actions.ts";
 import { Calls, type Wanted } from "./calls.ts";
 import type { ClusterWatch } from "./cluster.ts";
 import type { Caller, Done, KindActs, Performer } from "./kind-watch.ts";
+import { PlanClock } from "./plan-clock.ts";
 import type { Timers } from "./timers.ts";
 
 /** If a world has not carried out an action after this time, it never will. */
@@ -34,6 +35,7 @@ export class Acts implements Performer {
   readonly calls: Calls;
   readonly snapshots = new Map<string, readonly NodeView[]>();
   readonly timers: Timers;
+  readonly planClock: PlanClock;
   /** True once the lab has done anything but write a note or change the pace. */
   hasHadFaults = false;
   readonly #options: ActsOptions;
@@ -49,6 +51,7 @@ export class Acts implements Performer {
     this.#options = options;
     this.calls = new Calls((call) => options.emit({ kind: "call", call }));
     this.timers = options.timers;
+    this.planClock = new PlanClock(options.timers);
     this.#kind = options.cluster.kind.acts?.(this);
   }
 

@@ -21,7 +21,7 @@ export interface PlannedOptions {
   readonly acts: Acts;
   readonly cluster: ClusterWatch;
   readonly timers: Timers;
-  readonly awaited?: AwaitedFault | undefined;
+  readonly awaited?: readonly AwaitedFault[];
   /** Called when the calm is over. */
   readonly over?: () => void;
 }
@@ -41,6 +41,8 @@ export class Planned {
   #operation = 0;
   /** Number of faults that have begun but not ended. */
   #open = 0;
+  /** True while an awaited fault holds back the later ones. */
+  #isHeld = false;
   readonly #atNode = new Map<NodeId, AtNode>();
   /** "ending": the last faults of the storm have not taken effect yet. */
   #phase: "storm" | "ending" | "healing" | "calm" | "over" = "storm";
@@ -64,53 +66,67 @@ export class Planned {
   }
 
   start(): void {
-    const { plan, timers, awaited } = this.#options;
+    const { plan, acts } = this.#options;
     this.#playFaults();
     this.#playOperations();
     if (plan.until === undefined) return;
     const { until } = plan;
     const endStorm = () => {
       this.#phase = "ending";
-      if (awaited && awaited.planned.end === undefined) this.#endAwaited(awaited);
-      else this.#goOn();
+      this.#whenMayEnd(undefined, () => this.#goOn());
     };
     // The timer is set a second time when it fires, so that it comes after everything else that ends at the same
     // moment.
-    timers.set(until, () => timers.set(until, endStorm));
+    acts.planClock.set(until, () => acts.planClock.set(until, endStorm));
   }
 
   #playFaults(): void {
-    const { timers, awaited } = this.#options;
+    const { planClock } = this.#options.acts;
     for (let next = this.#faults[this.#fault]; next !== undefined; next = this.#faults[this.#fault]) {
-      if (next.at > timers.now) {
-        timers.set(next.at, () => this.#playFaults());
+      if (this.#isHeld) return;
+      if (!planClock.hasReached(next.at)) {
+        planClock.set(next.at, () => this.#playFaults());
         return;
       }
       this.#fault += 1;
-      if (next === awaited?.planned.end) this.#endAwaited(awaited);
-      else this.#perform(next.do);
+      const action = next.do;
+      this.#whenMayEnd(next, () => this.#perform(action));
     }
   }
 
-  /** Other faults keep their times meanwhile, but the calm waits. */
-  #endAwaited(awaited: AwaitedFault): void {
-    this.#open += 1;
-    awaited.whenOver(() => {
+  /** Calls `end` when all awaited faults that `entry` ends are over, and at once if there are none. */
+  #whenMayEnd(entry: Plan["faults"][number] | undefined, end: () => void): void {
+    const { acts, awaited = [] } = this.#options;
+    const faults = awaited.filter(({ planned }) => planned.end === entry);
+    let [left, isHolding] = [faults.length + 1, false];
+    const countDown = () => {
+      if (--left > 0) return;
       this.#open -= 1;
-      if (awaited.planned.end) this.#perform(awaited.planned.end.do);
-      else this.#goOn();
-    });
+      end();
+      if (!isHolding) return;
+      this.#isHeld = false;
+      acts.planClock.release();
+      this.#playFaults();
+    };
+    this.#open += 1;
+    for (const fault of faults) fault.whenOver(countDown);
+    isHolding = left > 1 && faults.some(({ planned }) => planned.holdsPlan);
+    if (isHolding) {
+      this.#isHeld = true;
+      acts.planClock.hold();
+    }
+    countDown();
   }
 
   #playOperations(): void {
-    const { timers, acts } = this.#options;
+    const { acts } = this.#options;
     for (
       let next = this.#operations[this.#operation];
       next !== undefined;
       next = this.#operations[this.#operation]
     ) {
-      if (next.at > timers.now) {
-        timers.set(next.at, () => this.#playOperations());
+      if (!acts.planClock.hasReached(next.at)) {
+        acts.planClock.set(next.at, () => this.#playOperations());
         return;
       }
       this.#operation += 1;

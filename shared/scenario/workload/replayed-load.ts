@@ -15,7 +15,7 @@ export class ReplayedLoad {
   readonly clients: LoadClients;
   readonly #load: NonNullable<Scenario["load"]>;
   readonly #type: DataType;
-  readonly #timers: Acts["timers"];
+  readonly #clock: Acts["planClock"];
   /** Their time has come, and they have not returned. Each waits only for earlier ones, so none waits for ever. */
   readonly #due: Replayed[] = [];
   readonly #unsent: Set<Replayed>;
@@ -25,20 +25,20 @@ export class ReplayedLoad {
     this.clients = new LoadClients(scenario, drawFrom(seed), client, acts);
     this.#load = scenario.load!;
     this.#type = workloadOf(scenario, client)!.type;
-    this.#timers = acts.timers;
+    this.#clock = acts.planClock;
     this.#unsent = new Set(this.#load.replay);
   }
 
   /** True when no new request will begin. */
   get isOver(): boolean {
-    return this.#isStopped || (this.#unsent.size === 0 && this.#timers.now >= this.#load.for);
+    return this.#isStopped || (this.#unsent.size === 0 && this.#clock.hasReached(this.#load.for));
   }
 
   start(): void {
     // The run looks at `isOver` only when something happens.
-    this.#timers.set(this.#load.for, () => {});
+    this.#clock.set(this.#load.for, () => {});
     for (const [time, operations] of Map.groupBy(this.#unsent, ({ at }) => at))
-      this.#timers.set(time, () => {
+      this.#clock.set(time, () => {
         this.#due.push(...operations);
         this.#sendDue();
       });

@@ -38,6 +38,29 @@ const keptReplay = (name: string, more: object) => ({
   },
 });
 
+/** Only the first loss can show a retry of a like. */
+const twoLosses = {
+  name: "a replay whose earlier loss waits",
+  load: {
+    for: "200ms",
+    replay: [
+      { id: 1, at: "50ms", client: 1, f: "like" },
+      { id: 2, at: "150ms", client: 2, f: "view" },
+    ],
+  },
+  fields: {
+    planned: {
+      faults: [
+        { at: 0, do: { "lose-answers": { to: "db", times: 1 } } },
+        { at: "60ms", do: { "lose-answers": { share: 0 } } },
+        { at: "100ms", do: { "lose-answers": { to: "db", times: 1 } } },
+      ],
+      until: "200ms",
+      awaitLoss: "30s",
+    },
+  },
+};
+
 export const idleFaults: Case[] = application("tally", undefined, [
   ["retries-late", "unknown", /lost no answer .*awaitLoss/, keptReplay("a replay whose loss ends early", {})],
   [
@@ -46,6 +69,8 @@ export const idleFaults: Case[] = application("tally", undefined, [
     /requests were made/,
     keptReplay("a replay whose loss waits", { awaitLoss: "30s" }),
   ],
+  ["retries-a-late-like", "invalid", /requests were made/, twoLosses],
+  ["late-like", "valid", undefined, twoLosses],
   [
     "retries",
     "unknown",

@@ -134,10 +134,12 @@ export class ScriptedWorld {
     const next = after[name];
     if (next !== undefined) this.#nodes.set(node, next);
     if (name === "remove") this.#nodes.delete(node);
-    const eventName = eventNames[name] ?? name;
+    const isEndOfLoss = action.name === "lose-answers" && action.value.share === 0;
+    const eventName = isEndOfLoss ? "end-answer-loss" : (eventNames[name] ?? name);
+    const more = eventName === "lose-answers" ? { detail: { id } } : {};
     this.#later(actMs + (this.#isLate ? 5 : 0), {
       kind: "events",
-      events: [this.#record(labLane, eventName, { node })],
+      events: [this.#record(labLane, eventName, { node }, more)],
     });
     this.#later(actMs, { kind: "done", id });
   }

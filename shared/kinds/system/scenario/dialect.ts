@@ -93,7 +93,7 @@ export const systemDialect: Dialect = {
   withDefaults: withSystemDefaults,
   problems: systemProblems,
   watch: (cluster) => new SystemWatch(cluster),
-  awaitedFault: (scenario, run) => AwaitedLoss.of(scenario, run),
+  awaitedFaults: (scenario, run) => AwaitedLoss.of(scenario, run),
   keptPlan: withAwaitedLoss,
   storm: systemStorm,
   client: systemClient,

@@ -15,6 +15,11 @@ const ways = {
   /** Its first write comes after the planned end of a short fault. */
   "retries-late": (url, method) =>
     sleep(url === "/like" && count++ === 0 ? 500 : 0).then(() => ways.retries(url, method)),
+  /** No mistake: a like comes after the planned end of a short fault. */
+  "late-like": (url, method) =>
+    sleep(url === "/like" && count++ === 0 ? 500 : 0).then(() => ask(url, method)),
+  "retries-a-late-like": (url, method) =>
+    url === "/like" ? ways["retries-late"](url, method) : ask(url, method),
   /** The lab takes a GET for a read, so this retry never happens. */
   "retries-a-get": (url, method) => (url === "/view" ? ways.retries(url, "GET") : ask(url, method)),
   "own-counts": (url) => Promise.resolve(String(url === "/count" ? count : ++count)),

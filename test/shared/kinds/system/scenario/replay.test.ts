@@ -1,5 +1,6 @@
 /** A kept replay of real servers, in a world that answers by a script: how long its loss waits, and its warnings. */
 import { expect, it } from "vitest";
+import { withAwaitedLoss } from "../../../../../shared/kinds/system/scenario/awaited-loss.ts";
 import { weakReplayWarnings } from "../../../../../shared/kinds/system/scenario/weak-replay.ts";
 import { failed, ok, ScriptedWorld } from "../../../scenario/scripted-world.ts";
 import { scenarioOf } from "./scenarios.ts";
@@ -49,13 +50,53 @@ it.each<[string, number, Partial<typeof usual>]>([
   if (isPending) world.silent.add(1);
   world.give({ kind: "tick" });
   world.play(50);
-  world.event("lab", "lose-answers", {}, { detail: { id: 1 } });
   for (const [at, effect] of hits) {
     world.play(at);
     world.event("A", "answer-lost", {}, { detail: { loss: 1, effect } });
   }
   world.play(10_000);
   expect(world.lines.find((line) => line.includes(" act 2:"))).toMatch(new RegExp(`^${endsAt} `));
+});
+
+/** Two losses, each with a write. Returns when the first ends, the second begins, its write is sent, and it ends. */
+function playTwoLosses(firstHitAt: number | null, more = "", firstWriteAt = 100) {
+  const loss = "do: { lose-answers: { times: 1 } }";
+  const end = "do: { lose-answers: { share: 0 } }";
+  const scenario = scenarioOf(
+    `load: { workload: lin-kv, for: 700ms, replay: [{ id: 1, at: ${firstWriteAt}ms, client: 1, f: write, key: 1, value: 1 }, { id: 2, at: 600ms, client: 2, f: write, key: 2, value: 2 }] }
+planned: { faults: [{ at: 0ms, ${loss}${more} }, { at: 400ms, ${end} }, { at: 500ms, ${loss} }, { at: 900ms, ${end} }], until: 1s, awaitLoss: 5s }`,
+  );
+  const world = new ScriptedWorld(scenario);
+  const timeOf = (act: number) => Number.parseInt(world.lines.find((line) => line.includes(` act ${act}:`))!);
+  world.give({ kind: "tick" });
+  world.play(50);
+  if (firstHitAt !== null) {
+    world.play(firstHitAt);
+    world.event("A", "answer-lost", {}, { detail: { loss: 1, effect: "write" } });
+  }
+  world.play(20_000);
+  return [timeOf(2), timeOf(3), world.run.calls[1]!.invokedAt, timeOf(4) - 5_000];
+}
+
+it.each<[string, Parameters<typeof playTwoLosses>, number]>([
+  ["whose request is on time", [150], 0],
+  ["whose request is late", [2_100], 2_000],
+  ["whose request never comes", [null], 5_000],
+  ["that lost nothing in the failed run", [null, ", awaitLoss: 0ms"], 0],
+  ["that ends before the first operation", [null, "", 450], 0],
+])("an earlier loss %s postpones the rest of the plan: %j by %i ms", (_, given, delay) => {
+  expect(playTwoLosses(...given)).toEqual([400, 500, 600, 900].map((at) => at + delay));
+});
+
+it("keeps a wait for each loss that lost an answer in the failed run", () => {
+  const faults = [1, 0, 1, 0].map((share, at) => `{ at: ${at}s, do: { lose-answers: { share: ${share} } } }`);
+  const scenario = scenarioOf(`${load()}\nplanned: { faults: [${faults.join()}] }`);
+  const world = new ScriptedWorld(scenario);
+  world.give({ kind: "tick" });
+  world.play(4_000);
+  world.event("A", "answer-lost", {}, { detail: { loss: 1, effect: "write" } });
+  const kept = withAwaitedLoss(scenario.planned!, world.events);
+  expect(kept.faults.map(({ awaitLoss = kept.awaitLoss }) => awaitLoss)).toEqual([10_000, 10_000, 0, 10_000]);
 });
 
 it.each([
