@@ -39,3 +39,15 @@ export function oldFinding(
     reason: text.slice(opening?.length ?? 0).trim(),
   };
 }
+
+/** Whether the event with this `text` reports the result that has `found` this. A judge may add to a proof's text. */
+export const isOldReportOf = (found: string, text: string): boolean => found.startsWith(text);
+
+/** Whether a "raft-request" has this `type`. Its text names a transaction with its keys, and shortens a long name. */
+export function isOldRequestOfType(text: string, type: string): boolean {
+  const [name = ""] = text.split(" on ");
+  return name === type || (name.endsWith("…") && type.startsWith(name.slice(0, -1)));
+}
+
+/** The `isUnnamed` of the event "answer-lost". */
+export const isOldUnnamedRequest = (request: string): boolean => request === "a request";

@@ -1523,11 +1523,16 @@ export interface ExpectationResult {
   /** Warnings that do not change the verdict. */
   readonly notes?: readonly string[];
   readonly detail?: Json;
+  /** Present when an algorithm's code has thrown. */
+  readonly mistake?: Mistake;
   /** For an expectation about the history of the clients: what they did, and what a pass lacks. */
   readonly evidence?: Evidence;
   /** For an invalid history: the operations that refute the model. */
   readonly refuted?: Pick<Verdict, "checker" | "summary" | "counterExample">;
 }
+
+/** What is wrong with the user's code. `line` is null when it has no single line. */
+export type Mistake = { readonly line: number | null; readonly text: string };
 
 export interface Evidence {
   /** By function. */
@@ -1850,6 +1855,8 @@ export interface HandRun {
   readonly stuck: string | null;
   /** A mistake in the file that has crashed a node. */
   readonly failure: string | null;
+  /** The line and the text of `failure`. */
+  readonly codeMistake?: Mistake;
   readonly properties: readonly PropertyState[];
   readonly nodes: readonly NodeChoices[];
   /** Restarts the nodes, and lets everything go by itself. Null when that has happened: the run is over. */
@@ -1945,12 +1952,6 @@ export type Variant = {
   restarts?: boolean | undefined;
   traitors?: number | undefined;
 };
-
-/** What is wrong with the user's code. `line` is null when it has no single line. */
-export interface Mistake {
-  readonly line: number | null;
-  readonly text: string;
-}
 
 export type SessionInfo = {
   id: string;

@@ -1,9 +1,10 @@
 /**
  * Groups the failures of a hunt by their likely cause, from the ledger alone.
  *
- * Failures look alike when they break the same expectation, and their explanations are the same sentence apart from
- * names, values and numbers. An algorithm's sentence tells only how the nodes stood, so its failures are told apart by
- * what their shortened steps need. A failure that needs all that another one needs is taken for a detour to the same bug.
+ * Failures look alike when they break the same expectation in the same `way`. A judge that gives only a sentence has no
+ * way, and neither has an older ledger: there, the sentences must be the same apart from names, values and numbers.
+ * An algorithm's failures are also told apart by what their shortened steps need.
+ * A failure that needs all that another one needs is taken for a detour to the same bug.
  *
  * Both are guesses. Two bugs may show in the same way, and one bug in several ways.
  *
@@ -46,7 +47,11 @@ const masked = (found: string) =>
 export const firstSentenceMasked = (found: string): string => masked(firstSentence.exec(found)?.[0] ?? found);
 
 /** With `laterOnesVary`, only the first sentence of what was found counts. */
-function likenessOf({ verdict, expectation, found, needs }: FoundFailure, laterOnesVary = false): string {
+function likenessOf(
+  { verdict, expectation, found, way, needs }: FoundFailure,
+  laterOnesVary = false,
+): string {
+  if (way !== undefined) return `${verdict} ${expectation} ${way}`;
   const sentence = laterOnesVary || needs !== undefined ? firstSentenceMasked(found) : masked(found);
   return `${verdict} ${expectation} ${sentence}`;
 }

@@ -70,6 +70,8 @@ export const failureSchema = z.object({
   expectation: whole.nullable(),
   words: z.string(),
   found: z.string(),
+  /** How the expectation was violated, where its result has fields for that: see `wayOf`. */
+  way: z.string().optional(),
   /** Present when the seed's search has failed, and not its storm. */
   strategy: z.string().optional(),
   /** Only for an algorithm: the handlers and kinds of fault that are left after shortening. Null when single steps cannot tell. */

@@ -17,6 +17,7 @@ import { delayFor, type Searched } from "../../shared/scenario/smaller/steady.ts
 import { historiesOf } from "../../shared/scenario/workload/history.ts";
 import { showsFailure } from "../../shared/scenario/verdict-events.ts";
 import type { RealRunResult } from "../scenario/real-run.ts";
+import { wayOf } from "./failure.ts";
 import { firstSentenceMasked } from "./groups.ts";
 import type { FoundFailure, RealSigns, SmallestPlan } from "./ledger-file.ts";
 
@@ -71,11 +72,8 @@ const counted = ({ runs, failed, failedOtherwise, unjudged }: Rate, outcome: Tri
   unjudged: unjudged + Number(outcome === "unknown"),
 });
 
-/** The kind of anomaly, where the checker names one. Its sentence differs with the nodes and numbers of a run. */
-function wayOf({ refuted, found }: RunVerdict["results"][number]): string {
-  const anomaly = refuted?.counterExample?.anomaly;
-  return anomaly ? `${anomaly.kind} ${anomaly.name ?? ""}`.trim() : firstSentenceMasked(found);
-}
+const wayOrSentence = (result: RunVerdict["results"][number]): string =>
+  wayOf(result) ?? firstSentenceMasked(result.found);
 
 const ruleOf = ({ refuted }: RunVerdict["results"][number]): string | undefined =>
   refuted?.counterExample?.check ?? refuted?.checker;
@@ -115,7 +113,7 @@ export function signsOf({ load }: Scenario, { verdict, record, ms }: Played): Re
   const during = times.length > 0 ? { from: Math.min(...times), to: Math.max(...times) } : null;
   const proof = showsFailure(result) ? (during ?? { from: 0, to: loadMs }) : null;
   return {
-    way: wayOf(result),
+    way: wayOrSentence(result),
     rule: ruleOf(result),
     proof,
     operations: record.calls.length,
@@ -304,7 +302,7 @@ class RealMinimiser<Result extends Played> {
       (each) =>
         each.verdict === "violated" &&
         each.words === words &&
-        (real.rule === undefined ? wayOf(each) === real.way : ruleOf(each) === real.rule),
+        (real.rule === undefined ? wayOrSentence(each) === real.way : ruleOf(each) === real.rule),
     );
     const outcome = verdict !== "violated" ? verdict : isSame ? "same" : "other";
     this.#options.onTrial(trial, outcome, result.ms);

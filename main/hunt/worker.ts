@@ -18,7 +18,7 @@ import { simulate } from "../../shared/simulation/simulate.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import { codeFilesOf } from "../../shared/scenario/code-files.ts";
-import { failureOf } from "./failure.ts";
+import { failureOf, wayOf } from "./failure.ts";
 import type { FoundFailure } from "./ledger-file.ts";
 import type { FromWorker, ToWorker, WorkerSetup } from "./messages.ts";
 import { nativeHasher } from "../scenario/native-hasher.ts";
@@ -161,7 +161,17 @@ function searchFailure(seed: number, lookout: Lookout | null): FoundFailure | nu
   if (!found) return null;
   const { verdict, expectation, strategy, failing } = found;
   const { words, found: what } = verdict.results[0]!;
-  return { seed, verdict: "violated", expectation, words, found: what, strategy, needs: needsOf(failing) };
+  const way = wayOf(verdict.results[0]!);
+  return {
+    seed,
+    verdict: "violated",
+    expectation,
+    words,
+    found: what,
+    way,
+    strategy,
+    needs: needsOf(failing),
+  };
 }
 
 /** Describes an error of the code under test, with its place. It counts as much as a violation. */

@@ -45,7 +45,7 @@ export function Verdict(props: {
             <li key={index}>
               <Result result={result} session={session} />
               {session !== null && result.proof.length > 0 && (
-                <Button variant="quiet" onClick={() => explain(session, result)}>
+                <Button variant="quiet" onClick={() => explain(session, result, index)}>
                   Why?
                 </Button>
               )}
@@ -57,8 +57,8 @@ export function Verdict(props: {
   );
 }
 
-const explain = (session: string, result: ExpectationResult): void =>
-  void openSession(session, () => showExplanation(explainVerdict(inquiryOf(), result)));
+const explain = (session: string, result: ExpectationResult, index: number): void =>
+  void openSession(session, () => showExplanation(explainVerdict(inquiryOf(), result, { result: index })));
 
 function Result(props: { readonly result: ExpectationResult; readonly session: string | null }) {
   const { result, session } = props;

@@ -4,6 +4,7 @@
  *
  * A job is short. A hunt or an exploration is a series of jobs, so the window has its progress and can stop asking.
  */
+import type { Mistake } from "../guard/types.ts";
 import { z } from "zod";
 import { type AlgorithmInfo, boundsSchema, variantSchema } from "../kinds/contracts.ts";
 import type { Printed } from "../guard/types.ts";
@@ -105,12 +106,6 @@ export interface JobResults {
 export type JobName = keyof typeof jobSchemas;
 export type JobParams<Name extends JobName> = z.infer<(typeof jobSchemas)[Name]>;
 
-/** What is wrong with the user's code. `line` is null when it has no single line. */
-export interface Mistake {
-  readonly line: number | null;
-  readonly text: string;
-}
-
 export type JobAnswer<Name extends JobName> = JobResults[Name] | { readonly mistake: Mistake };
 
 export const algorithmSchemas = {
@@ -131,13 +126,3 @@ export type AlgorithmResults = { [Name in JobName]: JobAnswer<Name> } & {
   "algorithm.watch": Record<string, never>;
   "algorithm.read": { path: string; file: string; text: string };
 };
-
-/** Takes the line out of a sentence that begins with a place in the code, such as "paxos.ts:12: ". */
-export function mistakeOf(sentence: string, code: Code): Mistake {
-  const file = typeof code === "string" ? `${code}.ts` : code.file;
-  const place = sentence.startsWith(`${file}:`)
-    ? /^(?::(\d+))?(?::\d+)?: /.exec(sentence.slice(file.length))
-    : null;
-  if (place === null) return { line: null, text: sentence };
-  return { line: place[1] ? Number(place[1]) : null, text: sentence.slice(file.length + place[0].length) };
-}

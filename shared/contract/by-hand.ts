@@ -1,4 +1,5 @@
 /** Step by hand, as the window sees it: the steps so far go in, and the run with its next choices comes out. */
+import type { Mistake } from "../guard/types.ts";
 import { z } from "zod";
 import type { ActionInfo, Fields, Variant } from "../kinds/contracts.ts";
 import type { MessageId, NodeId, TimeMs } from "../ids.ts";
@@ -78,6 +79,8 @@ export interface HandRun {
   readonly stuck: string | null;
   /** A mistake in the file that has crashed a node. */
   readonly failure: string | null;
+  /** The line and the text of `failure`. */
+  readonly codeMistake?: Mistake;
   readonly properties: readonly PropertyState[];
   readonly nodes: readonly NodeChoices[];
   /** Restarts the nodes, and lets everything go by itself. Null when that has happened: the run is over. */

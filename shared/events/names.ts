@@ -471,9 +471,17 @@ export const labEvents = {
   /**
    * A property under an algorithm's `always` has become false. It is recorded once, a moment later. `text` has one or two
    * sentences. `proof` has the ids of the steps without which it would hold, the latest first. `finding` has the facts
-   * of `text`: `isFalse` unless the property has thrown, `isFalseAtEnd`, `blamesNoStep`, and the `reason`.
+   * of `text`: `isFalse` unless the property has thrown, `isFalseAtEnd`, `blamesNoStep`, and the `reason`. At the end
+   * of a run's recording, `result` is the index of its result in the verdict.
    */
-  "property-broken": { name: text, text, proof: list(number), finding, explanation: optional(json) },
+  "property-broken": {
+    name: text,
+    text,
+    proof: list(number),
+    finding,
+    result: optional(number),
+    explanation: optional(json),
+  },
   /** At the end of a run's recording: this property of its algorithm was judged, and has held. */
   "property-held": { name: text },
   /** At the end of a run's recording: the run has failed, and this is the proof (../trace/proof.ts). */
@@ -493,6 +501,9 @@ export const labEvents = {
       }),
     ),
     nodes: texts,
+    /** The index of its result in the run's verdict, and the checker that refuted the history. */
+    result: optional(number),
+    checker: optional(text),
     /** See ../explain/stored.ts. */
     explanation: optional(json),
   },

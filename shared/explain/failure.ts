@@ -6,6 +6,7 @@
  */
 import { explainerOf } from "../kinds/questions.ts";
 import { labLane, type RecordedEvent } from "../events/event.ts";
+import { isOldReportOf } from "../old-sentences.ts";
 import type { EventLog } from "../trace/event-log.ts";
 import { isProof, proofOf, reportsFailure } from "../trace/proof.ts";
 import { sentenceOf } from "../trace/words/sentences.ts";
@@ -31,9 +32,23 @@ export function failuresIn(eventLog: EventLog): { event: RecordedEvent; explanat
 export const explainReported = (eventLog: EventLog, event: RecordedEvent): Explanation =>
   storedExplanation(event) ?? explainFailedRun(eventLog, failureReportedBy(event));
 
-/** The event that reports the result which has `found` this. A judge may add to a proof's text. */
-export const findReport = (eventLog: EventLog, found: string): RecordedEvent | undefined =>
-  eventLog.lab.find((event) => reportsFailure(event) && found.startsWith(failureReportedBy(event).found));
+/** A result by its index in the run's verdict, or else a refuted history by its checker and the events of its proof. */
+export type Reported = { readonly found: string } & (
+  | { readonly result: number }
+  | { readonly checker: string; readonly proof: readonly number[] }
+);
+
+/** The event that reports a result. */
+export const findReport = (eventLog: EventLog, wanted: Reported): RecordedEvent | undefined =>
+  eventLog.lab.findLast((event) => reportsFailure(event) && isReportOf(event, wanted));
+
+function isReportOf(event: RecordedEvent, wanted: Reported): boolean {
+  const { checker, result = detailOf(event, "property-broken").result } = detailOf(event, "workload-failed");
+  const { found, proof } = failureReportedBy(event);
+  if (result === undefined) return isOldReportOf(wanted.found, found);
+  if ("result" in wanted) return result === wanted.result;
+  return checker === wanted.checker && proof.length > 0 && proof.join() === wanted.proof.join();
+}
 
 function failureReportedBy(event: RecordedEvent): Failure {
   const stored = isProof(event) ? proofOf(event.detail) : null;

@@ -1,4 +1,5 @@
 /** A user's file of code, and the mistakes in it. This module has no compiler, so anything may import it. */
+import { messageOf } from "../text/phrases.ts";
 import { sentence } from "../text/settings/problem.ts";
 
 export interface Source {
@@ -22,6 +23,16 @@ export class CodeError extends Error {
     this.file = file;
     this.line = line;
   }
+}
+
+/** What is wrong with the user's code. `line` is null when it has no single line. */
+export type Mistake = { readonly line: number | null; readonly text: string };
+
+/** A bundle may have its own copy of the class CodeError, so the name decides. */
+export function mistakeOf(error: unknown): Mistake {
+  if (!(error instanceof Error && error.name === "CodeError")) return { line: null, text: messageOf(error) };
+  const { line, reason } = error as CodeError;
+  return { line, text: sentence(reason) };
 }
 
 export const placeAt = (file: string, line: number | null): string =>

@@ -3,6 +3,7 @@ import { startOf } from "../trace/faults/cases.ts";
 import type { Explanation } from "../explain/explanation.ts";
 import { explainFailedRun } from "../explain/failure.ts";
 import { withExplanation } from "../explain/stored.ts";
+import { withoutAbsent } from "../fields.ts";
 import { clientOf, dialectOf } from "../kinds/dialects.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "../scenario/run.types.ts";
 import { findingOf, proofIn, reportOfResult, showsFailure, withReports } from "../scenario/verdict-events.ts";
@@ -35,7 +36,11 @@ export function explainRun(record: RunRecord, { results }: RunVerdict, isMinimis
   const reported = byUrgency(results).flatMap((result) => {
     const report = reportOfResult(result);
     if (report === null && !isFailure(result)) return [];
-    return { result, report: report ?? (["workload-failed", plainProof(result)] as const) };
+    const [name, detail] = report ?? (["workload-failed", plainProof(result)] as const);
+    const origin =
+      isFailure(result) &&
+      withoutAbsent({ result: results.indexOf(result), checker: result.refuted?.checker });
+    return { result, report: [name, { ...detail, ...origin }] as const };
   });
   const plain = withReports(
     record.events,

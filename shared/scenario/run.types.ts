@@ -5,6 +5,7 @@
  * was ready.
  */
 import type { Evidence, Outcome, Verdict } from "../checks/types.ts";
+import type { Mistake } from "../guard/types.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../ids.ts";
 import type { Tagged } from "../node/types.ts";
 import type { Json, RecordedEvent } from "../events/event.ts";
@@ -181,6 +182,8 @@ export interface ExpectationResult {
   /** Warnings that do not change the verdict. */
   readonly notes?: readonly string[];
   readonly detail?: Json;
+  /** Present when an algorithm's code has thrown. */
+  readonly mistake?: Mistake;
   /** For an expectation about the history of the clients: what they did, and what a pass lacks. */
   readonly evidence?: Evidence;
   /** For an invalid history: the operations that refute the model. */

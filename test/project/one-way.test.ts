@@ -25,6 +25,10 @@ const matchesProse = [
   String.raw`${prose}[?!]?\.(startsWith|endsWith|includes)\(("[^"]*|\x60[^\x60]*)[a-z] `,
   String.raw`(\w|[a-z]{2}[^/\n]*/[a-z]*)\.(test|exec)\(([\w?]+\.)*${prose}\)`,
   String.raw`\b(summary|title|label|sentence|headline) [!=]== "[A-Z]`,
+  // A placeholder; one text at the start of another, unless it is only cut off; a text that is split at a word.
+  String.raw`[!=]== "an? [a-z]+"`,
+  String.raw`\b(found|sentence|headline|summary)\.startsWith\((?![^]{0,200}\.slice\()`,
+  String.raw`\b(text|found|sentence|headline|summary|message)[?!]?\.split\(" [a-z]`,
 ];
 
 const ways: readonly Way[] = [
@@ -35,11 +39,10 @@ const ways: readonly Way[] = [
     except: {
       "shared/old-sentences.ts": "the place for nodes and recordings of earlier releases",
       "shared/checks/own/invariants.ts": "messages of a user's check",
-      "shared/kinds/algorithm/simulation/minimise.ts": "it reads only the FILE:LINE before a message",
       "shared/guard/guard.ts": "errors of the JavaScript engine",
       "shared/text/settings/document.ts": "errors of the YAML parser",
       "shared/text/settings/shape.ts": "zod passes on nothing but a schema's message",
-      "main/hunt/groups.ts": "it compares failures with each other, whatever their words are",
+      "main/hunt/groups.ts": "it compares the sentences of failures that have no `way` with each other",
     },
   },
   {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { oldFinding, oldRefusalKind, oldShortfall } from "../../shared/old-sentences.ts";
+import { isOldRequestOfType, oldFinding, oldRefusalKind, oldShortfall } from "../../shared/old-sentences.ts";
 
 it.each([
   ["node-4 did not answer within 2500 ms.", { kind: "node", node: "node-4" }],
@@ -27,4 +27,12 @@ it.each([
 it("recognises the refusal of a node of the same name", () => {
   expect(oldRefusalKind("it calls itself node-1, and so does this node")).toBe("same-name");
   expect(oldRefusalKind("its introduction is malformed")).toBeUndefined();
+});
+
+it.each([
+  ["transaction on x, y", "transaction", true],
+  ["bank.transferBet…", "bank.transferBetweenAccounts", true],
+  ["bank.open", "bank.close", false],
+])("reads the type of the strong request: %s", (text, type, isSame) => {
+  expect(isOldRequestOfType(text, type)).toBe(isSame);
 });

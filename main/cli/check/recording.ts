@@ -40,11 +40,11 @@ export function withRecording(checked: Checked, file: string): Checked {
     const eventLog = closing(session, () =>
       EventLog.of(session.last > eventsMax ? closingEvents(session) : [...session.pages()].flat()),
     );
-    const found = isOfRun ? foundByRun(checked, folder) : undefined;
+    const ofRun = isOfRun ? resultOfRun(checked, folder) : undefined;
     return {
       ...checked,
       startMs: timed.startMs ?? estimateStart(checked, eventLog),
-      explanation: explainRefuted(eventLog, checked.verdict, checked.history, found),
+      explanation: explainRefuted(eventLog, checked.verdict, checked.history, ofRun),
     };
   } catch (error) {
     tell(`The steps of the nodes are left out: ${messageOf(error)}`);
@@ -52,14 +52,16 @@ export function withRecording(checked: Checked, file: string): Checked {
   }
 }
 
-/** What the run's own check has found, if it has refuted the same model with the same operations. */
-function foundByRun({ verdict }: Checked, folder: string): string | undefined {
+/** The result of the run's own check, if it has refuted the same model with the same operations. */
+function resultOfRun({ verdict }: Checked, folder: string): { result: number; found: string } | undefined {
   const calls = verdict.counterExample!.operations.map(({ invokedNs }) => invokedNs).join();
-  return readJsonFile(join(folder, runFiles.verdict), verdictSchema)?.results.find(
+  const { results = [] } = readJsonFile(join(folder, runFiles.verdict), verdictSchema) ?? {};
+  const result = results.findIndex(
     ({ refuted }) =>
       refuted?.checker === verdict.checker &&
       refuted.counterExample.operations.map(({ invokedNs }) => invokedNs).join() === calls,
-  )?.found;
+  );
+  return result === -1 ? undefined : { result, found: results[result]!.found };
 }
 
 /** Sessions, and the runs of earlier versions, do not say when their history began. */

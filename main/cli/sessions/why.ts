@@ -78,7 +78,8 @@ function answer(inquiry: Inquiry, path: string, named: readonly string[], flags:
     if (faults !== undefined && !isForeign(eventLog))
       print(`Faults in force: ${faults.join("; ") || "none"}`);
   };
-  if (flags.verdict) show(resultsBeside(path).map((result) => explainVerdict(inquiry, result)));
+  if (flags.verdict)
+    show(resultsBeside(path).map((each, result) => explainVerdict(inquiry, each, { result })));
   else if (flags.model !== undefined) {
     const deadline = performance.now() + 30_000;
     const limits = { states: 2_000_000, isTimeUp: () => performance.now() > deadline };

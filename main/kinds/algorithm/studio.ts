@@ -31,7 +31,7 @@ const schedule: Schedule = (ms, fn) => {
 function startThread(version: string, listener: ThreadListener): JobThread {
   const worker = new GuardedWorker(programAt("place-worker"), { workerData: version });
   worker.on("message", (answer: JobAnswer<JobName>) => listener.onAnswer(answer));
-  worker.on("error", (error) => listener.onEnd(messageOf(error)));
+  worker.on("error", (error) => listener.onEnd(error));
   return { post: (request) => worker.postMessage(request), end: () => void worker.terminate() };
 }
 

@@ -22,13 +22,21 @@ export function explainCheck(
   );
   const { verdict, summary, counterExample } = checked;
   const leftOut = reader.leftOut.map((key) => `The values of ${key} were not recorded.`);
-  const explanation = explainVerdict(inquiry, {
-    words: `the history is valid under the model ${model}`,
-    verdict:
-      verdict === "invalid" ? "violated" : verdict === "valid" && leftOut.length === 0 ? "holds" : "unknown",
-    found: [summary, ...(counterExample?.why ?? checked.notes ?? []), ...leftOut].join(" "),
-    proof: (counterExample?.events ?? []).flatMap((ref) => eventAt(eventLog, ref)?.id ?? []),
-  });
+  const explanation = explainVerdict(
+    inquiry,
+    {
+      words: `the history is valid under the model ${model}`,
+      verdict:
+        verdict === "invalid"
+          ? "violated"
+          : verdict === "valid" && leftOut.length === 0
+            ? "holds"
+            : "unknown",
+      found: [summary, ...(counterExample?.why ?? checked.notes ?? []), ...leftOut].join(" "),
+      proof: (counterExample?.events ?? []).flatMap((ref) => eventAt(eventLog, ref)?.id ?? []),
+    },
+    { checker: checked.checker },
+  );
   if (verdict !== "invalid") return explanation;
   const { list, figure } = explainRefuted(eventLog, checked, operations);
   return { ...explanation, ...(list && { list }), ...(figure && { figure }) };

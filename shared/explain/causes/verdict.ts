@@ -20,9 +20,14 @@ const questions = {
   unknown: "Why is this undecided",
 } as const;
 
-export function explainVerdict(inquiry: Inquiry, { words, verdict, found, proof }: Judged): Explanation {
+/** `origin` is its index in the run's verdict, or the checker of a session's history. */
+export function explainVerdict(
+  inquiry: Inquiry,
+  { words, verdict, found, proof }: Judged,
+  origin: { result: number } | { checker: string },
+): Explanation {
   const question = `${questions[verdict]}: ${words}?`;
-  const report = findReport(inquiry.eventLog, found);
+  const report = findReport(inquiry.eventLog, { found, proof, ...origin });
   if (report !== undefined) return { ...explainReported(inquiry.eventLog, report), question };
   const events = inquiry.eventLog.withIds(proof);
   return inquiry.checked({
@@ -32,17 +37,17 @@ export function explainVerdict(inquiry: Inquiry, { words, verdict, found, proof 
   });
 }
 
-/** Explains an invalid history of a session. `foundByRun`: the run's own words for the same violation. */
+/** Explains an invalid history of a session. `ofRun`: the run's own result about the same violation. */
 export function explainRefuted(
   eventLog: EventLog,
   refuted: Verdict,
   history: History,
-  foundByRun?: string,
+  ofRun?: { readonly result: number; readonly found: string },
 ): Explanation {
   const { why = [], events = [] } = refuted.counterExample ?? {};
   const found = [refuted.summary, ...why].join(" ");
-  const report = findReport(eventLog, foundByRun ?? found);
   const proof = events.flatMap((ref) => eventAt(eventLog, ref)?.id ?? []);
+  const report = findReport(eventLog, ofRun ?? { found, checker: refuted.checker, proof });
   return (
     (report && storedExplanation(report)) ?? explainFailedRun(eventLog, { found, proof, refuted, history })
   );

@@ -26,6 +26,7 @@ import {
   surroundingsOf,
 } from "./handlers.ts";
 import { textOf, thawed, thawParts } from "./json.ts";
+import { mistakeOf } from "../../guard/types.ts";
 import { mistakeIn } from "./mistake.ts";
 import { continued, lagOf, noSlowdown, type Slowdown } from "./pace.ts";
 import type { AlgorithmRequest, AlgorithmSettings } from "./settings.ts";
@@ -322,10 +323,10 @@ export class AlgorithmCore implements NodeCore<AlgorithmMessage, AlgorithmReques
   }
 
   #fail(error: unknown, handler: string): void {
-    const text = mistakeIn(this.#algorithm, error, handler, this.#context.node);
+    const thrown = mistakeIn(this.#algorithm, error, handler, this.#context.node);
     this.#tracePrinted();
-    this.#trace("error", { text, handler });
-    this.#end(text);
+    this.#trace("error", { text: thrown.message, handler, mistake: mistakeOf(thrown) });
+    this.#end(thrown.message);
   }
 
   #end(failure: string): void {

@@ -4,7 +4,7 @@
  * Loading runs the user's code, and needs a compiler. So only code that may run a user's file imports this, and lazily.
  */
 import { compile, type FunctionMaker } from "../../guard/compile.ts";
-import { type Advice, CodeError, placeAt, type Printed } from "../../guard/types.ts";
+import { type Advice, CodeError, type Printed } from "../../guard/types.ts";
 import { messageOf } from "../../text/phrases.ts";
 import { algorithm } from "./define.ts";
 import type { Algorithm } from "./define.ts";
@@ -56,7 +56,7 @@ export function loadAlgorithm(
     return {
       kind: file,
       definition,
-      placeOf: (error, part) => placeAt(file, lineOf(error, part)),
+      placeOf: (error, part) => ({ file, line: lineOf(error, part) }),
       takePrinted: () => printed.splice(0),
     };
   } catch (error) {

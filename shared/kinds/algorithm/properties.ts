@@ -8,6 +8,7 @@
  * chosen" must still know a decision that a crash has erased.
  */
 import { labLane, type Json, type RecordedEvent } from "../../events/event.ts";
+import { type Mistake, mistakeOf } from "../../guard/types.ts";
 import { timeOrder } from "../../trace/event-log.ts";
 import { findNeeded, findReads, type Moment, type Observed } from "./blame.ts";
 import { describeBlame, noStepNeeded } from "./describe-blame.ts";
@@ -32,6 +33,8 @@ export interface Broken {
    */
   readonly proof: readonly RecordedEvent[];
   readonly finding: PropertyFinding;
+  /** Present when the property has thrown. */
+  readonly mistake?: Mistake;
 }
 
 interface Lane {
@@ -115,9 +118,10 @@ export class PropertyCheck {
     try {
       if (holds(all)) return null;
     } catch (error) {
-      const found = mistakeIn(this.#algorithm, error, `${group}.${name}`);
+      const thrown = mistakeIn(this.#algorithm, error, `${group}.${name}`);
+      const found = thrown.message;
       const finding = { isFalse: false, isFalseAtEnd: false, blamesNoStep: false, reason: found };
-      return { name, found, proof: cause ? [cause] : [], finding };
+      return { name, found, proof: cause ? [cause] : [], finding, mistake: mistakeOf(thrown) };
     }
     const needed = findNeeded(
       lanes.map((lane) => lane.moments),

@@ -29,7 +29,11 @@ const definitions: Readonly<Record<string, object>> = {
 };
 
 export const shippedAlgorithms: readonly LoadedAlgorithm[] = Object.entries(definitions).map(
-  ([kind, definition]) => ({ kind, definition: definition as Algorithm, placeOf: () => `${kind}.ts` }),
+  ([kind, definition]) => ({
+    kind,
+    definition: definition as Algorithm,
+    placeOf: () => ({ file: `${kind}.ts`, line: null }),
+  }),
 );
 
 export const shippedAlgorithm = (kind: string | undefined): LoadedAlgorithm | undefined =>

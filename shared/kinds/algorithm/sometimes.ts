@@ -1,9 +1,8 @@
 /** Judges the properties under `sometimes`. They belong to a whole hunt, so no verdict of a run depends on them. */
 import type { ObservedNode } from "./define.ts";
-import { CodeError } from "../../guard/types.ts";
-import { messageOf } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { timeOrder } from "../../trace/event-log.ts";
+import { mistakeIn } from "./mistake.ts";
 import { answerOf, PropertyCheck } from "./properties.ts";
 import type { LoadedAlgorithm } from "./types.ts";
 
@@ -32,10 +31,7 @@ export class SometimesCheck {
     try {
       return answerOf(algorithm.definition.sometimes![name]!, nodes);
     } catch (error) {
-      const part = `sometimes.${name}`;
-      const line = /:(\d+)$/.exec(algorithm.placeOf(error, part))?.[1];
-      const reason = `${messageOf(error).replace(/\.$/, "")} (in ${part})`;
-      throw new CodeError(algorithm.kind, line === undefined ? null : Number(line), reason);
+      throw mistakeIn(algorithm, error, `sometimes.${name}`);
     }
   }
 }

@@ -16,10 +16,10 @@ export interface LoadedAlgorithm {
   readonly kind: string;
   readonly definition: Algorithm;
   /**
-   * The place of a mistake, such as "paxos.ts:12": where `error` was thrown, or else where `part` of the definition
+   * The place of a mistake: where `error` was thrown, or else where `part` of the definition
    * begins, such as "on.ASK".
    */
-  placeOf(error: unknown, part: string): string;
+  placeOf(error: unknown, part: string): { readonly file: string; readonly line: number | null };
   /** What the file has passed to `console.log` since the last call. */
   takePrinted?(): Printed[];
   /** A node calls it before each handler, with a name such as "on.ASK". */

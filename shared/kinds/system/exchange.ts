@@ -6,8 +6,7 @@
  * `after` has words and not a regular expression, because a scenario needs no agreement, and must not be able to stall
  * the proxies.
  */
-import { unnamedRequest } from "../../trace/faults/hits.ts";
-import { type Exchange, stronger } from "./decoders/effects.ts";
+import { namedAs, type Exchange, stronger } from "./decoders/effects.ts";
 import { postgresDecoder } from "./decoders/postgres.ts";
 import { respDecoder } from "./decoders/resp.ts";
 import { latin1, readable } from "./decoders/text.ts";
@@ -69,7 +68,7 @@ function rawExchangeOf(protocol: DecoderName | undefined, request: string, answe
   if (protocol === "postgres") return ofPostgres(request, answer);
   if (protocol === "resp") return ofRedis(request, answer);
   const [, method, path] = /^([A-Z]{3,20}) ([^\s?]+)\S* HTTP\/1\./u.exec(request) ?? [];
-  if (method === undefined) return { name: unnamedRequest, words: request, effect: "unknown" };
+  if (method === undefined) return { ...namedAs(undefined), words: request, effect: "unknown" };
   if (answer.startsWith("HTTP/1.1 101 ")) return null;
   const pipelined = request.matchAll(/^([A-Z]{3,20}) \S+ HTTP\/1\./gmu);
   const isWrite = pipelined.some(([, each]) => !["GET", "HEAD", "OPTIONS"].includes(each!));
@@ -103,7 +102,7 @@ function ofRedis(request: string, answer: string): Exchange | null {
   if (answer.endsWith("+QUEUED\r\n") || request.trim() === "") return null;
   const words = request.replaceAll(/(?:^|\r\n)[*$]\d+(?=\r\n)/gu, "").replaceAll("\r\n", " ");
   const [, name] = /^\*\d+\r\n\$\d+\r\n([\w.-]{1,40})\r\n/u.exec(request) ?? [];
-  return { name: name?.toUpperCase() ?? unnamedRequest, words, effect: "unknown" };
+  return { ...namedAs(name?.toUpperCase()), words, effect: "unknown" };
 }
 
 /** `after` has alternatives with | between them. Each matches whole words, in any case, and has no wildcards. */

@@ -3,7 +3,6 @@
  * wrong, such as the submission of a job that a repeated pop has dropped. So these follow the lost answers, not the proof.
  */
 import { label } from "../../text/settings/terms.ts";
-import { unnamedRequest } from "../../trace/faults/hits.ts";
 import { type Seen, withNeeded } from "./operations.ts";
 import { distance, type Reduction } from "./reduction.ts";
 import { type Searched, steadied } from "./steady.ts";
@@ -19,8 +18,8 @@ export interface SingleLosses {
 }
 
 /** A request of an unknown protocol has no name, and `after` has no way to quote a bar. */
-const canBeNamed = (request: string): boolean =>
-  request !== unnamedRequest && !request.includes("|") && label.safeParse(request).success;
+const canBeNamed = (request: string | null): request is string =>
+  request !== null && !request.includes("|") && label.safeParse(request).success;
 
 /** What the operation may work on: the first earlier write of each other type, unless its key differs. */
 function preparationsOf({ operation: { f, key }, from }: Seen, load: readonly Seen[]): Seen[] {
@@ -50,8 +49,8 @@ export function singleLosses(searched: Searched, best: Reduction, load: readonly
   });
   return {
     unnamed: tries.map(({ reduction }) => reduction),
-    named: tries
-      .filter(({ request }) => canBeNamed(request))
-      .map(({ request, reduction }) => ({ ...reduction, losesAfter: request })),
+    named: tries.flatMap(({ request, reduction }) =>
+      canBeNamed(request) ? { ...reduction, losesAfter: request } : [],
+    ),
   };
 }

@@ -20,7 +20,7 @@ export interface Seen extends Span {
   /** Who has missed an answer at its node meanwhile, because the lab lost it. */
   readonly lostTo?: Callers | undefined;
   /** The requests that its node has most likely sent for it, and whose answers were lost. */
-  readonly lostRequests?: readonly string[] | undefined;
+  readonly lostRequests?: readonly (string | null)[] | undefined;
 }
 
 /** A proof can show so many operations whole. */
@@ -63,7 +63,7 @@ export function seenIn(
       isWrite: writes.has(invoked),
       ...(loss && { lostTo: loss.ofClient ? ("clients" as const) : ("nodes" as const) }),
       ...(lossesByCall.has(call) && {
-        lostRequests: lossesByCall.get(call)!.flatMap((each) => each.request ?? []),
+        lostRequests: lossesByCall.get(call)!.map((each) => each.request),
       }),
     };
   });

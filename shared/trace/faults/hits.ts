@@ -1,4 +1,5 @@
 /** Fault hits: the messages, bytes, answers and connections that a fault met. */
+import { isOldUnnamedRequest } from "../../old-sentences.ts";
 import type { TimeMs } from "../../ids.ts";
 import { type Band, stopsLink } from "./bands.ts";
 import { isRecord, texts } from "../../events/detail.ts";
@@ -23,16 +24,19 @@ export interface Hits {
 /** A real server has answered, and the lab has thrown the answer away. */
 export const isLostAnswer = (event: TraceEvent): boolean => isLocal(event, "answer-lost");
 
-/** The `request` of a lost answer whose protocol the lab cannot read. */
-export const unnamedRequest = "a request";
+/** The name of the request whose answer was lost. Null if the lab cannot read its protocol. */
+export function lostRequestOf(event: RecordedEvent): string | null {
+  const { request, isUnnamed } = detailOf(event, "answer-lost");
+  return request === undefined || isUnnamed || isOldUnnamedRequest(request) ? null : request;
+}
 
 /** Who has missed an answer that the lab threw away, and when. `ofClient`: it was a client at the node `caller`. */
 export const missedAnswersIn = (
   events: readonly RecordedEvent[],
-): { at: TimeMs; caller: string | undefined; ofClient: boolean; request: string | undefined }[] =>
+): { at: TimeMs; caller: string | undefined; ofClient: boolean; request: string | null }[] =>
   events.filter(isLostAnswer).map((event) => {
-    const { caller, ofClient = false, request } = detailOf(event, "answer-lost");
-    return { at: event.at, caller, ofClient, request };
+    const { caller, ofClient = false } = detailOf(event, "answer-lost");
+    return { at: event.at, caller, ofClient, request: lostRequestOf(event) };
   });
 
 export const isStopped = (event: TraceEvent): boolean =>

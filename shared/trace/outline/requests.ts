@@ -4,6 +4,7 @@
  * A paused node records a request late or never, and it may answer when nobody waits any more. So the lab records such
  * requests too (../../lab/requests.ts). Most of its events have no request id, and are matched by node, key, value and time.
  */
+import { isOldRequestOfType } from "../../old-sentences.ts";
 import type { Key, TimeMs } from "../../ids.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { isReply, isRequest, requestOf, definiteErrors, isUnanswered } from "../clients/requests.ts";
@@ -79,10 +80,9 @@ function eventsOf({ asked, first, reply, givenUp }: Request): number[] {
 
 const clientAsking = (asked: RecordedEvent) => fieldOf(asked, "client");
 
-/** A node's text names a transaction with its keys, and shortens a long name. */
 function isOfType(asked: RecordedEvent, type: string): boolean {
-  const [name = ""] = detailOf(asked, "raft-request").text?.split(" on ") ?? [];
-  return name === type || (name.endsWith("…") && type.startsWith(name.slice(0, -1)));
+  const { type: own, text = "" } = detailOf(asked, "raft-request");
+  return own === undefined ? isOldRequestOfType(text, type) : own === type;
 }
 
 /** Whether the lab's `note` may be about this request. A joined node of an earlier release records no client. */

@@ -82,3 +82,13 @@ it("keeps the smallest run of each group", () => {
     { example: { seed: 4 }, minimised: null },
   ]);
 });
+
+it("goes by the way of failing, whatever the words are", () => {
+  expect(
+    groupsOf(
+      failure(1, "a.ts:3: x is null.", { way: "mistake 3" }),
+      failure(2, "a.ts:9: x is null.", { way: "mistake 9" }),
+      failure(3, "a.ts:3: Other words.", { way: "mistake 3" }),
+    ),
+  ).toEqual([[1, 3], [2]]);
+});

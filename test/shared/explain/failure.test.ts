@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { failuresIn } from "../../../shared/explain/failure.ts";
+import { failuresIn, findReport } from "../../../shared/explain/failure.ts";
 import type { Step } from "../../../shared/explain/steps/types.ts";
 import { bounded, storedExplanation, withExplanation, withNewIds } from "../../../shared/explain/stored.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
@@ -23,6 +23,21 @@ it.each([
   expect(answer).toBe(headline);
   expect(list!.steps.map(({ text }) => text).join("\n")).toContain(cause);
   expect(list!.steps.map(({ verdict }) => verdict)).toContain("wrong");
+});
+
+it("finds a report by its result or its proof, and by its text only in an old recording", () => {
+  const { event } = oldFailure("program");
+  const reports = [0, 1].map((result) => ({
+    ...event,
+    id: result + 1,
+    seq: result + 1,
+    detail: { headline: "Lost", text: "Lost.", result, checker: "set", steps: [{ event: 7 + result }] },
+  }));
+  const idOf = (wanted: Parameters<typeof findReport>[1]) => findReport(EventLog.of(reports), wanted)?.id;
+  expect([0, 1, 2].map((result) => idOf({ result, found: "Lost." }))).toEqual([1, 2, undefined]);
+  expect(["set", "queue"].map((checker) => idOf({ checker, proof: [8], found: "" }))).toEqual([2, undefined]);
+  const found = `${event.detail!["text"] as string} More.`;
+  expect(findReport(EventLog.of([event]), { result: 0, found })?.id).toBe(event.id);
 });
 
 it("a part of a recording has all steps, with the ids of the events that it holds", () => {

@@ -1,5 +1,4 @@
 /** Takes steps and goes back. Each change has the lab play the steps again from the beginning. */
-import { mistakeOf } from "../../../../shared/contract/algorithm.ts";
 import { type HandRun, handSeed, handStepsMax, type NamedStep } from "../../../../shared/contract/by-hand.ts";
 import { withJudged } from "../../../../shared/scenario/verdict-events.ts";
 import { labLane } from "../../../../shared/events/event.ts";
@@ -38,7 +37,7 @@ export async function play(): Promise<void> {
   if (run === undefined || opened?.count !== useAlgorithm.getState().opened?.count) return;
   pointAtNext(null);
   useHand.setState({ run });
-  useAlgorithm.setState({ mistake: run.failure === null ? null : mistakeOf(run.failure, code) });
+  useAlgorithm.setState({ mistake: run.codeMistake ?? null });
   const kept = { code, seed: handSeed, scenario: run.scenario };
   const record = () => labStore.getState().connection!.call("algorithm.keep", kept);
   const broken = run.properties.filter(({ state }) => state === "broken");

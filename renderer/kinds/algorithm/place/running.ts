@@ -1,10 +1,8 @@
 /** The mode Run: one simulated run, and the hunt for a seed that fails. */
 import {
-  type AlgorithmRun,
   type Code,
   type JobResults,
   type MinimisedRun,
-  mistakeOf,
   type Unseen,
 } from "../../../../shared/contract/algorithm.ts";
 import { listed } from "../../../../shared/text/listed.ts";
@@ -23,12 +21,6 @@ function scenarioOf({ choice, lesson, minimised }: AlgorithmStore): string | und
   return (choice === "lesson" ? lesson : choice === "minimised" ? minimised : null)?.scenario;
 }
 
-/** A handler or property that has thrown. Its sentence begins with its line. */
-function mistakeIn({ verdict }: AlgorithmRun, code: Code) {
-  const failed = verdict.results.find(({ found }) => mistakeOf(found, code).text !== found);
-  return failed === undefined ? null : mistakeOf(failed.found, code);
-}
-
 /** Shows a broken property at its events, and any other run from its beginning. */
 export function pointAtOutcome(): void {
   const { eventLog, detail, showSpan, session } = labStore.getState();
@@ -45,7 +37,8 @@ export async function simulate(): Promise<void> {
   const run = await runJob("algorithm.simulate", params);
   if (run === undefined) return;
   const { name, events, ...outcome } = run;
-  useAlgorithm.setState({ outcome: { ...outcome, seed }, mistake: mistakeIn(run, params.code) });
+  const mistake = run.verdict.results.find((result) => result.mistake)?.mistake ?? null;
+  useAlgorithm.setState({ outcome: { ...outcome, seed }, mistake });
   const record = () => labStore.getState().connection!.call("algorithm.keep", params);
   if (await showRun({ name, events, record })) pointAtOutcome();
 }

@@ -1,7 +1,8 @@
 /** The state of the place Algorithm. */
 import { create } from "zustand";
 import type { AlgorithmInfo } from "../../../../shared/kinds/algorithm/types.ts";
-import type { AlgorithmRun, Code, JobResults, Mistake } from "../../../../shared/contract/algorithm.ts";
+import type { AlgorithmRun, Code, JobResults } from "../../../../shared/contract/algorithm.ts";
+import type { Mistake } from "../../../../shared/guard/types.ts";
 import type { SessionInfo } from "../../../../shared/contract/state.ts";
 import type { Variant } from "../../../../shared/kinds/algorithm/scenario/default.ts";
 import type { GivenBounds } from "../../../../shared/kinds/algorithm/explore/bounds.ts";

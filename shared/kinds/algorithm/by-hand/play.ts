@@ -67,6 +67,7 @@ export function playByHand(algorithm: LoadedAlgorithm, kind: string, choices: Ha
     played: playedSteps(run, assumed),
     stuck: stuck?.why ?? (mistake ? null : verdict.broken),
     failure: mistake?.found ?? null,
+    ...(mistake?.mistake && { codeMistake: mistake.mistake }),
     properties: propertiesOf(info, verdict.results, waiting.isReleased),
     ...choicesOf(waiting, info, assumed),
   };

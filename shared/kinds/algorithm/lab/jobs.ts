@@ -7,11 +7,10 @@ import {
   type JobName,
   type JobParams,
   type JobResults,
-  mistakeOf,
 } from "../../../contract/algorithm.ts";
 import { LabError } from "../../../contract/errors.ts";
+import { mistakeOf } from "../../../guard/types.ts";
 import { parseScenario, ScenarioError } from "../../../scenario/parse.ts";
-import { messageOf } from "../../../text/phrases.ts";
 import { playByHand } from "../by-hand/play.ts";
 import { choicesIn } from "../by-hand/scenario.ts";
 import { endExploration, exploreOn } from "./exploring.ts";
@@ -47,17 +46,16 @@ const jobs: { readonly [Name in JobName]: (job: Job, params: JobParams<Name>) =>
   "algorithm.steps": readSteps,
 };
 
-/** Never throws: whatever a job throws is a mistake, with its line if its sentence has one. */
+/** Never throws: whatever a job throws is a mistake, with its line if it is a CodeError. */
 export function answerJob<Name extends JobName>(
   name: Name,
   params: JobParams<Name>,
   host: JobHost,
 ): JobAnswer<Name> {
-  const { code } = params;
   if (name !== "algorithm.explore") endExploration();
   try {
-    return jobs[name](jobOf(code, host), params);
+    return jobs[name](jobOf(params.code, host), params);
   } catch (error) {
-    return { mistake: mistakeOf(messageOf(error), code) };
+    return { mistake: mistakeOf(error) };
   }
 }

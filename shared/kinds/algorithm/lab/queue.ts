@@ -8,12 +8,11 @@ import {
   type JobName,
   type JobParams,
   jobSchemas,
-  mistakeOf,
 } from "../../../contract/algorithm.ts";
 import type { Schedule } from "../../../contract/client.ts";
 import { badInput, LabError } from "../../../contract/errors.ts";
 import type { Handlers } from "../../../contract/handlers.ts";
-import { messageOf } from "../../../text/phrases.ts";
+import { mistakeOf } from "../../../guard/types.ts";
 
 export interface JobRequest {
   readonly name: JobName;
@@ -28,8 +27,8 @@ export interface JobThread {
 
 export interface ThreadListener {
   onAnswer(answer: JobAnswer<JobName>): void;
-  /** The thread has ended by itself, or could not start. `why` is a sentence, which may begin with a place in the code. */
-  onEnd(why: string): void;
+  /** The thread has ended by itself, or could not start. `why` is an error or a sentence. */
+  onEnd(why: unknown): void;
 }
 
 interface Waiting {
@@ -88,7 +87,7 @@ export class JobQueue {
     try {
       this.#thread ??= this.#newThread();
     } catch (error) {
-      return this.#fail(messageOf(error));
+      return this.#fail(error);
     }
     this.#stopTimer = this.#schedule(jobSecondsMax * 1_000, () =>
       this.#fail(
@@ -112,10 +111,9 @@ export class JobQueue {
     this.#next();
   }
 
-  #fail(why: string): void {
+  #fail(why: unknown): void {
     this.#endThread();
-    const [first] = this.#waiting;
-    if (first !== undefined) this.#finish({ mistake: mistakeOf(why, first.request.params.code) });
+    if (this.#waiting.length > 0) this.#finish({ mistake: mistakeOf(why) });
   }
 
   #endThread(): void {

@@ -1,4 +1,5 @@
 /** The judges of an algorithm's properties, and of mistakes in its file. */
+import { type Mistake, mistakeOf } from "../../../guard/types.ts";
 import { mistakeIn } from "../mistake.ts";
 import { type Broken, PropertyCheck, type PropertyGroup } from "../properties.ts";
 import { shippedAlgorithm } from "../shipped.ts";
@@ -14,16 +15,22 @@ interface Checked {
   readonly broken: readonly Broken[];
 }
 
-/** A sentence when the properties cannot be judged. */
-const checked = perSubject(({ algorithm: loaded, record, inTime }): Checked | string => {
+/** Why the properties cannot be judged. */
+interface Unchecked {
+  readonly found: string;
+  readonly mistake?: Mistake;
+}
+
+const checked = perSubject(({ algorithm: loaded, record, inTime }): Checked | Unchecked => {
   const algorithm = loaded ?? shippedAlgorithm(record.kind);
   if (algorithm === undefined)
-    return "The algorithm's file is not loaded, so its properties cannot be judged.";
+    return { found: "The algorithm's file is not loaded, so its properties cannot be judged." };
   try {
     const check = new PropertyCheck(algorithm, record.nodes);
     return { algorithm, check, broken: inTime.flatMap((event) => check.see(event)) };
   } catch (error) {
-    return mistakeIn(algorithm, error, "state");
+    const thrown = mistakeIn(algorithm, error, "state");
+    return { found: thrown.message, mistake: mistakeOf(thrown) };
   }
 });
 
@@ -32,7 +39,7 @@ const judgeOf =
   ({ name, is }: { readonly name: string; readonly is: boolean }, subject: Subject): ExpectationResult => {
     const words = `"${name}" is ${group === "always" ? (is ? "always true" : "false at some time") : `${is} at the end`}`;
     const run = checked(subject);
-    if (typeof run === "string") return result(words, "unknown", run);
+    if ("found" in run) return { ...result(words, "unknown", run.found), ...run };
     if (!Object.hasOwn(run.algorithm.definition[group] ?? {}, name))
       return result(words, "unknown", `The algorithm has no property "${name}" under ${group}.`);
     const broken =
@@ -45,13 +52,14 @@ const judgeOf =
       : result(words, is ? "holds" : "violated", held);
     return {
       ...judged,
+      ...(broken?.mistake && { mistake: broken.mistake }),
       detail: { property: name, isBroken: Boolean(broken), ...(broken && { finding: broken.finding }) },
     };
   };
 
 function assumesMaxDelay(subject: Subject): boolean {
   const run = checked(subject);
-  return typeof run !== "string" && typeof run.algorithm.definition.maxDelay === "number";
+  return "algorithm" in run && typeof run.algorithm.definition.maxDelay === "number";
 }
 
 export const algorithmJudges: Judges<keyof typeof algorithmFormat.expectations> = {
@@ -67,5 +75,7 @@ export const algorithmJudges: Judges<keyof typeof algorithmFormat.expectations> 
 /** The first mistake that has crashed a node of an algorithm. It violates every scenario. */
 export function handlerMistake({ events }: RunRecord): ExpectationResult | null {
   const event = events.find(({ type, name }) => type === "local" && name === "error");
-  return event ? result("no handler fails", "violated", detailOf(event, "error").text!, [event]) : null;
+  if (event === undefined) return null;
+  const { text, mistake } = detailOf(event, "error");
+  return { ...result("no handler fails", "violated", text!, [event]), ...(mistake && { mistake }) };
 }

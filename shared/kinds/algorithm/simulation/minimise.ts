@@ -56,6 +56,6 @@ export function fairnessOf(
 
 /** A smaller run of an algorithm must break the same property, or have a mistake in the same line. */
 export function wayOfFailing({ verdict }: { readonly verdict: RunVerdict }): string {
-  const { words = "", found = "" } = verdict.results.find((each) => each.verdict === "violated") ?? {};
-  return `${words} ${/^[^"]*?\.m?[jt]s:\d+/.exec(found)?.[0] ?? ""}`;
+  const { words = "", mistake } = verdict.results.find((each) => each.verdict === "violated") ?? {};
+  return `${words} ${mistake?.line ?? ""}`;
 }

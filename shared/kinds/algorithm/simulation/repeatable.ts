@@ -19,10 +19,9 @@ export function assertSameRun(
   );
   if (index === undefined && other === undefined) return;
   const part = index === undefined ? "always" : partBefore(events, index);
-  const line = /:(\d+)$/.exec(algorithm.placeOf(undefined, part))?.[1];
   throw new CodeError(
     algorithm.kind,
-    line === undefined ? null : Number(line),
+    algorithm.placeOf(undefined, part).line,
     `The same seed gave two different runs, first in ${index === undefined ? "a property" : part || "the file"}, ` +
       "so some value outlives a run: keep what changes in state or disk",
   );

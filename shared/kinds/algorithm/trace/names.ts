@@ -8,6 +8,7 @@
 import {
   json,
   mark,
+  nullable,
   number,
   optional,
   record,
@@ -15,6 +16,7 @@ import {
   texts,
   type WrittenDetails,
 } from "../../../events/schema.ts";
+import { whole } from "../../../events/variants.ts";
 
 export const algorithmEvents = {
   /** One of the file's actions begins. */
@@ -35,7 +37,7 @@ export const algorithmEvents = {
   state: { state: record(json), disk: record(json), handler: text, traitor: mark },
   /** The node crashes between two sends, as it was told to. `unsent` has the receivers that get nothing. */
   crash: { unsent: texts },
-  /** A mistake in the file has crashed the node. `text` is one sentence with the file and the line. */
-  error: { text, handler: text },
+  /** A mistake in the file has crashed the node. `text` is one sentence with the file and the line, and `mistake` has its parts. */
+  error: { text, handler: text, mistake: optional(whole({ line: nullable(number), text })) },
 };
 export type AlgorithmEvents = WrittenDetails<typeof algorithmEvents>;

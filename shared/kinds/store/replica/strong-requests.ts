@@ -176,6 +176,7 @@ export class StrongRequests {
       request,
       text: operationText(operation),
       keys: keysOf(operation),
+      type: typeOf(operation),
     }));
     const done = (outcome: Outcome): void => {
       ended?.(outcome);
@@ -223,4 +224,9 @@ export class StrongRequests {
     this.#ownTables = ownTables;
     this.#fx.save([raftRow("state", "own-tables", ownTables)]);
   }
+}
+
+function typeOf(operation: Operation): string {
+  if (operation.kind === "call") return `${operation.module}.${operation.reducer}`;
+  return operation.kind === "query" ? `${operation.module}.${operation.query}` : operation.kind;
 }

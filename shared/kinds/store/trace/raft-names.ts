@@ -106,6 +106,8 @@ export const raftEvents = {
     request: text,
     text,
     keys: texts,
+    /** "transaction", or a module's function, as in "request-ended". Otherwise the kind of operation. */
+    type: optional(text),
     /** On a lab's real nodes: the request as the action of a scenario, if there is one. */
     action: optional(text),
     options: optional(record(json)),

@@ -8,6 +8,8 @@ type Effect = (typeof effects)[number];
 export interface Exchange {
   /** A few words for the recording, without the request's values: "POST /pay", "COMMIT". */
   readonly name: string;
+  /** The lab could not read the request, so `name` is only a placeholder. */
+  readonly isUnnamed?: true;
   /** The text in which `after` is searched. It may have passwords, and is never recorded. */
   readonly words: string;
   readonly effect: Effect;
@@ -42,3 +44,6 @@ function byEffect<Each extends Effects>(earlier: Each, later: Each): Each {
   if (earlier.doubts === undefined || later.effect !== "unknown") return later;
   return { ...later, doubts: [...new Set([...earlier.doubts, ...(later.doubts ?? [])])].slice(0, doubtsMax) };
 }
+
+export const namedAs = (name: string | undefined): Pick<Exchange, "name" | "isUnnamed"> =>
+  name === undefined ? { name: "a request", isUnnamed: true } : { name };

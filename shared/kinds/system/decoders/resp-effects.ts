@@ -1,7 +1,6 @@
 /** Tells what the commands of one connection to Redis have changed. */
-import { unnamedRequest } from "../../../trace/faults/hits.ts";
 import type { Decoded } from "../types.ts";
-import { type Effects, type Exchange, type OnExchange, stronger } from "./effects.ts";
+import { namedAs, type Effects, type Exchange, type OnExchange, stronger } from "./effects.ts";
 
 /** Those with the flag `readonly` in the answer to COMMAND. */
 const reads = `BITCOUNT BITFIELD_RO BITPOS DBSIZE DUMP EVALSHA_RO EVAL_RO EXISTS EXPIRETIME FCALL_RO GEODIST GEOHASH
@@ -120,7 +119,7 @@ class Transaction {
 }
 
 const exchangeOf = (command: Command | undefined, reply: Value): Exchange => ({
-  name: command?.name ?? unnamedRequest,
+  ...namedAs(command?.name),
   words: command?.statement?.text ?? "",
   ...(command ? effectOf(command, reply) : { effect: "unknown" }),
 });

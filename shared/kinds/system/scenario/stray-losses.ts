@@ -3,6 +3,7 @@ import type { RecordedEvent } from "../../../events/event.ts";
 import { detailOf } from "../../../events/typed.ts";
 import { listed } from "../../../text/listed.ts";
 import { type FaultCase, isOfPossibleWrite, type RecordedRun, startOf } from "../../../trace/faults/cases.ts";
+import { lostRequestOf } from "../../../trace/faults/hits.ts";
 
 const requestsNamedMax = 3;
 
@@ -10,8 +11,7 @@ const isOfKnownWrite = (lost: RecordedEvent): boolean => detailOf(lost, "answer-
 
 /** The first few names. The lab has none for a request of a protocol that it cannot read. */
 function requestsOf(lost: readonly RecordedEvent[]): string[] {
-  const names = new Set(lost.map((event) => detailOf(event, "answer-lost").request ?? "a request"));
-  return [...names].filter((name) => name !== "a request").slice(0, requestsNamedMax);
+  return [...new Set(lost.flatMap((event) => lostRequestOf(event) ?? []))].slice(0, requestsNamedMax);
 }
 
 /** For a run that has not passed: the surplus may be why. A possible write does not use up `times`, unless `after` names it. */

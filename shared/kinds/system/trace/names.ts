@@ -60,6 +60,8 @@ export const systemEvents = {
     loss: number,
     port: text,
     request: text,
+    /** The lab could not read the request, so `request` is only a placeholder. */
+    isUnnamed: mark,
     effect: optional(oneOf("write", "none", "refused", "unknown")),
     actualEffect: optional(oneOf("none", "unknown")),
     as: text,

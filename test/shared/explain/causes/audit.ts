@@ -36,7 +36,7 @@ export function audit(name: string, seed: number, most: number, change?: typeof 
     ...[...Map.groupBy(questions, ({ kind, event }) => `${kind} ${event.name}`).values()].flatMap((same) =>
       same.filter((_, index) => index % Math.ceil(same.length / most) === 0).map(({ explain }) => explain),
     ),
-    ...verdict.results.map((result) => () => explainVerdict(inquiry, result)),
+    ...verdict.results.map((each, result) => () => explainVerdict(inquiry, each, { result })),
     ...Array.from({ length: Math.ceil(most / 10) }, () => () => {
       const one = anyOf(eventLog.all);
       return explainPath(inquiry, one, anyOf(eventLog.between(one.at - 20, one.at + 20)));

@@ -197,6 +197,8 @@ describe("a verdict", () => {
     ["old/06-last-write-wins-loses", 4, ["A request", "A reply"]],
   ])("of %s has the operations that it counts", (name, index, expected) => {
     const run = played(name);
-    expect(subjects(run, explainVerdict(run.inquiry, run.verdict.results[index]!))).toEqual(expected);
+    expect(
+      subjects(run, explainVerdict(run.inquiry, run.verdict.results[index]!, { result: index })),
+    ).toEqual(expected);
   });
 });

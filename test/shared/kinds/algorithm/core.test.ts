@@ -158,6 +158,7 @@ it.each<[string, (node: AnyNode) => unknown, object?]>([
     verdict: "violated",
     results: [{ words: "no handler fails", found: `mine.ts:7: ${sentence} (in actions.go at A).` }],
   });
+  expect(run.verdict.results[0]!.mistake).toEqual({ line: 7, text: `${sentence} (in actions.go at A).` });
   expect(run.named("PING")).toEqual([]);
   expect(run.named("exited")).toMatchObject([{ detail: { node: "A", code: 1 } }]);
 });

@@ -7,7 +7,7 @@ import { simulate } from "../../../../shared/simulation/simulate.ts";
 export const loaded = (definition: object) => ({
   kind: "mine.ts",
   definition: definition as Algorithm,
-  placeOf: () => "mine.ts:7",
+  placeOf: () => ({ file: "mine.ts", line: 7 }),
 });
 
 /** `rest`: the scenario after its cluster. */

@@ -83,6 +83,7 @@ it("a lesson can expect a property to break, but a mistake in the property does 
     {
       verdict: "violated",
       found: "mine.ts:7: A property must return true or false, not 1 (in always.wrong).",
+      mistake: { line: 7, text: "A property must return true or false, not 1 (in always.wrong)." },
     },
   ]);
 });

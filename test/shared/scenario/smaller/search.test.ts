@@ -86,7 +86,7 @@ it("a failure that never comes again ends the search, and each cut gets a second
 });
 
 it("tries each kind of request that lost an answer, first without its name, although the proof cites none", () => {
-  const lost: Record<number, string[]> = { 8: ["ZADD"], 11: ["ZPOPMIN"], 13: ["a request"] };
+  const lost: Record<number, (string | null)[]> = { 8: ["ZADD"], 11: ["ZPOPMIN"], 13: [null] };
   const load = Array.from({ length: 40 }, (_, id): Seen => ({
     operation: { id, at: 100 * id, client: 1, f: id % 2 === 0 ? "submit" : "take" },
     from: 100 * id,

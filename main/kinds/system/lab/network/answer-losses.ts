@@ -81,13 +81,14 @@ export class AnswerLosses {
     { id, as = "reset" }: LossInForce,
     caller: Party,
     { server, port }: Target,
-    { name, effect, actualEffect }: Exchange,
+    { name, isUnnamed, effect, actualEffect }: Exchange,
   ): void {
     const location = this.#links.locationOf(caller);
     this.#onLost(server.node, {
       loss: id,
       port,
       request: name,
+      ...(isUnnamed && { isUnnamed }),
       effect,
       ...(actualEffect && { actualEffect }),
       as,

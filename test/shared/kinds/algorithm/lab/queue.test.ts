@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { CodeError } from "../../../../../shared/guard/types.ts";
 import { JobQueue, type ThreadListener } from "../../../../../shared/kinds/algorithm/lab/queue.ts";
 
 const answer = { last: 1, hasFailed: false };
@@ -52,6 +53,6 @@ it("refuses all jobs on cancel, and keeps a thread that has nothing to do", asyn
 it("gives the line at which a thread was stopped", async () => {
   const { threads, ask } = queueWithThreads();
   const job = ask();
-  threads[0]!.listener.onEnd("a.ts:7: The code has not returned.");
+  threads[0]!.listener.onEnd(new CodeError("a.ts", 7, "The code has not returned"));
   expect(await job).toEqual({ mistake: { line: 7, text: "The code has not returned." } });
 });
