@@ -92,6 +92,24 @@ it.each([
   expect(answersOf(inquiry, "request").map((answer) => answer.slice(0, cause.length))).toEqual([cause]);
 });
 
+it("the scenario's ordinary latency is not blamed beside a pause, for strong or forwarded writes", () => {
+  const inquiry = inquiryOf({
+    network: { latency: "30ms" },
+    cluster: { nodes: [...nodes, "D", "E"], n: 3, r: 2, w: 2 },
+    steps: [
+      { do: { put: { node: "A", key: "s", value: "v0", consistency: "strong" } } },
+      { do: { transfer: { to: "A" } } },
+      { after: "1s", do: [{ pause: "B" }, { pause: "C" }, { pause: "D" }] },
+      { do: { put: { node: "E", key: "s", value: "v1", consistency: "strong" } } },
+      { do: { put: { node: "E", key: "k", value: "v1", w: 3, sloppy: false } } },
+    ],
+  });
+  expect(answersOf(inquiry, "request").map((answer) => answer.split(". ")[0])).toEqual([
+    "B, C and D were paused",
+    "B and C were paused",
+  ]);
+});
+
 it("a loss by bit rot is listed under the damage, and the kill still explains it", () => {
   const inquiry = inquiryOf({
     cluster: weak,
