@@ -11,6 +11,7 @@ import { asNodeId } from "../../../../shared/ids.ts";
 import { oncePer } from "../../../../shared/memoise.ts";
 import { faultSentences } from "../../../../shared/pictures/handouts/diagram/caption.ts";
 import { duration } from "../../../../shared/text/time.ts";
+import { isRequest } from "../../../../shared/trace/clients/requests.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { bands } from "../../../../shared/trace/faults/bands.ts";
 import { isOutcome } from "../../../../shared/trace/impact/figures.ts";
@@ -193,17 +194,25 @@ function checkExports({ eventLog, outages }: Played): void {
         );
     for (const [index, { node, status, from, to }] of same.entries()) {
       const around = (event: RecordedEvent) => probes.slice(4 * index, 4 * index + 4).includes(event);
-      const words = [...write("tikz", around).matchAll(/\\vphantom\{x\}(.*)\}\};/g)].map(([, text]) => text);
+      // A caption has the faults of what is drawn, and gossip is not.
+      const requests = [
+        clear.findLast((each) => isRequest(each) && each.at < to),
+        clear.find((each) => isRequest(each) && each.at > to),
+      ];
+      const atEnd = (event: RecordedEvent) => requests.includes(event);
+      const words = [...write("tikz", atEnd).matchAll(/\\vphantom\{x\}(.*)\}\};/g)].map(([, text]) => text);
       const times = new RegExp(`${name} \\(from ([\\d.]+) s to ([\\d.]+) s\\)`).exec(words.join(" "));
       expect(times?.slice(1).map((seconds) => eventLog.first + 1_000 * Number(seconds))).toEqual(
         [from, to].map((at) => expect.closeTo(at, -1)),
       );
       // A sequence diagram has no times. It must show both ends, and no end between two events within the fault.
       const isKilledNext = outages.some((each) => each.node === node && each.from === to);
-      const end = status === "killed" ? "restart" : `${node} ${isKilledNext ? "killed" : "goes on"}`;
+      const lane = `participant (?:"${node}" as )?(n\\d)(?: as ${node})?\\n`;
+      const end =
+        status === "killed" ? "over \\1\\b.*restart" : `${node} ${isKilledNext ? "killed" : "goes on"}`;
       const inner = locals.filter(({ at }) => from < at && at < to);
       const within = (event: RecordedEvent) => event === inner[0] || event === inner.at(-1);
-      const note = new RegExp(`${name}[^]*over n${nodes.indexOf(node)}\\b.*${end}`);
+      const note = new RegExp(`${lane}[^]*${name}[^]*${end}`);
       for (const format of ["mermaid", "plantuml"] as const) {
         expect(write(format, around)).toMatch(note);
         if (inner.length === 0) continue;
