@@ -18,6 +18,8 @@ import { WholeNames } from "../base/ui/whole-names.tsx";
 import { useExplained } from "./asking.ts";
 import styles from "./causes.module.css";
 import { SessionProof } from "./proof-panel.tsx";
+import { comparisonLines } from "../../shared/report/compared-lines.ts";
+import { ComparisonView } from "./compared-table.tsx";
 
 /** The answer to the last question. */
 export function WhyPanel() {
@@ -51,6 +53,7 @@ function Explained({ explanation }: { readonly explanation: Explanation }) {
           <WholeNames text={answer.slice(cause.length)} />
         </p>
       </header>
+      {explanation.comparison && <ComparisonView comparison={explanation.comparison} />}
       {list === undefined ? (
         <FoldedChain sentences={sentences} />
       ) : (
@@ -97,13 +100,16 @@ function Chain({ sentences }: { readonly sentences: readonly ShownSentence[] }) 
 }
 
 async function copy(explanation: Explanation): Promise<void> {
-  const { question, answer, sentences, list } = explanation;
+  const { question, answer, comparison, sentences, list } = explanation;
   const { eventLog } = labStore.getState();
   const lines = sentences.map(({ words, events }, index) => {
     const event = eventLog.event(events.at(-1) ?? 0);
     return `${index + 1}. ${words}${event ? ` (${[`event ${event.id}`, describeTime(eventLog, event)].filter(Boolean).join(", ")})` : ""}`;
   });
-  const body = list === undefined ? [answer, "", ...lines] : explanationLines(explanation);
+  const body =
+    list === undefined
+      ? [answer, ...(comparison ? comparisonLines(comparison) : [""]), ...lines]
+      : explanationLines(explanation);
   try {
     await navigator.clipboard.writeText([question, ...body].join("\n"));
     showToast({ level: "info", text: "The explanation was copied." });

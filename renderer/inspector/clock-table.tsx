@@ -7,7 +7,7 @@ import { useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import styles from "./clock-table.module.css";
-import { NodeHeading } from "./node-heading.tsx";
+import { NodeHeading } from "../causes/node-heading.tsx";
 import type { ShownEvent } from "./shown-event.ts";
 
 interface Props {

@@ -12,7 +12,7 @@ import { useLab } from "../base/store.ts";
 import { IconButton } from "../base/ui/button.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import { WholeNames } from "../base/ui/whole-names.tsx";
-import { ComparedTable } from "./compared-table.tsx";
+import { ComparedTable } from "../causes/compared-table.tsx";
 import styles from "./decision.module.css";
 
 interface Props {
@@ -62,7 +62,13 @@ function DecisionView(props: Props) {
           </>
         )}
       </div>
-      {decision?.compared && <ComparedTable compared={decision.compared} about={decision.event.key} />}
+      {decision?.compared && (
+        <ComparedTable
+          compared={decision.compared}
+          about={decision.event.key}
+          className={styles["compared"]}
+        />
+      )}
       {all.length > 1 && <Pager {...props} />}
     </div>
   );

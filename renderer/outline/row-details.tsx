@@ -15,6 +15,7 @@ import { kindIn } from "../base/kind-views.ts";
 import { ImpactView } from "../base/ui/impact-view.tsx";
 import { tableOfRow } from "../../shared/trace/impact/table.ts";
 import { ConditionsNote } from "../base/conditions-note.tsx";
+import { ComparisonView } from "../causes/compared-table.tsx";
 
 export function RowDetails({ row }: { readonly row: OutlineRow }) {
   const eventLog = useLab((state) => state.eventLog);
@@ -47,6 +48,7 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
           <WholeNames text={explanation.answer} />
         </p>
       )}
+      {explanation?.comparison && <ComparisonView comparison={explanation.comparison} />}
       {RequestFacts && event && <RequestFacts eventLog={eventLog} event={event} />}
       {explanation?.list !== undefined && (
         <Button onClick={() => showSteps(explanation)}>List the steps</Button>

@@ -15,6 +15,8 @@ import { type EventLog, lowerBound, programOrder, timeOrder } from "../trace/eve
 import { sentenceOf } from "../trace/words/sentences.ts";
 import type { ProofFigure } from "./figure/types.ts";
 import type { StepList } from "./steps/types.ts";
+import type { Key } from "../ids.ts";
+import type { Compared } from "../trace/decisions/decision.ts";
 
 /** What is printed and stored of a sentence, once its claims have been tested. */
 export interface ShownSentence extends Pick<Sentence, "words" | "events"> {
@@ -24,9 +26,22 @@ export interface ShownSentence extends Pick<Sentence, "words" | "events"> {
 
 const withoutClaims = ({ words, events }: Sentence): ShownSentence => ({ words, events });
 
+/** The numbers that a node compared, such as the version vectors of a conflict, and what follows from them. */
+export interface Comparison extends Compared {
+  /** The key whose versions the rows are. */
+  readonly key: Key;
+  readonly conclusion: string;
+}
+
+export interface DraftComparison extends Omit<Comparison, "conclusion"> {
+  readonly conclusion: Sentence;
+}
+
 export interface Explanation {
   readonly question: string;
   readonly answer: string;
+  /** It stands below the answer. */
+  readonly comparison?: Comparison;
   readonly sentences: readonly ShownSentence[];
   /** Those of the sentences that say what an import has guessed. Absent when the answer rests on no guess. */
   readonly guesses?: readonly ShownSentence[];
@@ -40,6 +55,7 @@ export interface Explanation {
 export interface Draft {
   readonly question: string;
   readonly answer: readonly Sentence[];
+  readonly comparison?: DraftComparison | undefined;
   readonly sentences: readonly Sentence[];
   readonly guesses?: readonly Sentence[];
 }
@@ -117,12 +133,16 @@ export class Inquiry {
     return kept;
   }
 
-  checked({ question, answer, sentences, guesses }: Draft): Explanation {
+  checked({ question, answer, comparison, sentences, guesses }: Draft): Explanation {
     const said = this.sifted(answer).map(({ words }) => words);
     return {
       question,
       ...(guesses && { guesses: guesses.map(withoutClaims) }),
       answer: said.join(" ") || "The recording does not show that.",
+      ...(comparison &&
+        this.sifted([comparison.conclusion]).length > 0 && {
+          comparison: { ...comparison, conclusion: comparison.conclusion.words },
+        }),
       sentences: this.sifted(sentences).map(withoutClaims),
     };
   }

@@ -35,6 +35,7 @@ import { isReportFile } from "../../transfer/report-file.ts";
 import { sessionPath } from "./session-path.ts";
 import { explainerOf } from "../../../shared/kinds/questions.ts";
 import { claiming, remark } from "../../../shared/explain/claims/sentence.ts";
+import { comparisonLines } from "../../../shared/report/compared-lines.ts";
 
 interface WhyFlags {
   readonly dataOnly?: boolean;
@@ -203,5 +204,5 @@ function linesOf(eventLog: EventLog, explanation: Explanation): string[] {
   if (explanation.list !== undefined)
     return [question, ...explanationLines(explanation, terminalColumns()), ""];
   const chain = sentences.map(({ words, events }) => `${idAndTime(eventLog, events.at(-1))}  ${words}`);
-  return [question, explanation.answer, ...chain, ""];
+  return [question, explanation.answer, ...comparisonLines(explanation.comparison), ...chain, ""];
 }

@@ -11,6 +11,7 @@ import type { Source } from "./source.ts";
 import { wholeSpanOf } from "../../explain/episodes/groups.ts";
 import { stepsOf } from "../../trace/demonstration/steps.ts";
 import { conditionRemarks, conditionsIn } from "../../trace/conditions.ts";
+import { comparedRemarks } from "../../report/compared-lines.ts";
 
 /** Throws LabError unless episodes can be chosen together with this format and part. */
 export function assertTakesEpisodes(format: FormatName, part: SessionPart): asserts format is EpisodeFormat {
@@ -25,7 +26,7 @@ export function sourceOfEpisode(episodes: Episodes, warn: Source["warn"], ids = 
   const [episode, ...others] = episodes.withIds(ids);
   if (episode === undefined || others.length > 0)
     throw badInput("A sequence diagram holds one episode: choose exactly one, or export as PDF.");
-  const { paragraphs } = accountOf(episodes.inquiry, episode);
+  const { paragraphs, comparison } = accountOf(episodes.inquiry, episode);
   return {
     ...episodeSource(episodes.inquiry, episode),
     name: episode.title,
@@ -33,6 +34,7 @@ export function sourceOfEpisode(episodes: Episodes, warn: Source["warn"], ids = 
     warn,
     remarks: [
       ...paragraphs,
+      ...(comparison === undefined ? [] : [...comparedRemarks(comparison), comparison.conclusion]),
       ...episode.notes.map(({ text }) => `Note: ${text}`),
       ...conditionRemarks(conditionsIn(episodes.inquiry.eventLog, wholeSpanOf(episode))),
     ],

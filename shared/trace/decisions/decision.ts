@@ -7,15 +7,17 @@ import type { NodeId } from "../../ids.ts";
 
 /** The numbers that a node compared, as a small table. */
 export interface Compared {
-  /** "writes of cart, by node" */
+  /** "Version vectors of cart" */
   readonly title: string;
   /** A column is a node, or has a name such as "term". */
   readonly columns: readonly ({ readonly node: NodeId } | { readonly name: string })[];
   readonly rows: readonly {
-    /** "had", "got" */
+    /** "had", "got". Empty where the value says enough. */
     readonly role: string;
     /** The value that the numbers belong to, which gives the row its colour. */
     readonly value?: string;
+    /** The name of that value's version, where two versions may have the same value. */
+    readonly dot?: string;
     /** One for each column. A cell is decisive where it is ahead of the other rows. */
     readonly cells: readonly { readonly text: string; readonly isDecisive: boolean }[];
   }[];

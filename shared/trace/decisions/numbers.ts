@@ -7,7 +7,7 @@ import type { Content } from "../keys/versions.ts";
 
 /** One thing that a message carries, such as a version or a log entry. */
 export interface Carried {
-  /** "⟨2,0,0⟩", "term 3, index 5". Null when the recording does not tell them. */
+  /** "{node-1: 2}", "term 3, index 5". Null when the recording does not tell them. */
   readonly numbers: string | null;
   /** Absent for numbers that belong to no value, such as those of a request for votes. */
   readonly content?: Content;

@@ -11,6 +11,9 @@ import { playContinued, titlesIn } from "../../shared/lab/hand/continued.ts";
 import { Instructor } from "../../shared/lab/hand/instructor.ts";
 import { realLab } from "./hand-lab.ts";
 import { eventually } from "./running-lab.ts";
+import { numbersAt } from "../../../renderer/base/shown-key.ts";
+import { detailOf } from "../../../shared/events/typed.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 
 type Lab = Awaited<ReturnType<typeof realLab>>;
 
@@ -127,4 +130,13 @@ it("ends the attempt when the lab closes, and does not repeat a resumed cluster"
   expect([await closed, filesOf(lab)[0]]).toMatchObject([{ name: "LabError" }, clusters]);
   const resumed = await realLab({ dataDir: lab.dataDir, resume: true });
   expect((await resumed.call("hand.steps", {})).problem).toContain("was resumed");
+  for (const key of ["cart", "list"]) await resumed.call("data.put", { node: "node-1", key, value: "tea" });
+  await eventually(async () => {
+    const eventLog = EventLog.of(await resumed.recorded());
+    const writes = eventLog.all.filter((event) => detailOf(event, "stored").context !== undefined);
+    const numbers = writes.map((event) =>
+      numbersAt(eventLog, event.key!, event.node, null)(detailOf(event, "stored").dot!),
+    );
+    expect(numbers).toEqual([null, "{node-1: 1}"]);
+  });
 });

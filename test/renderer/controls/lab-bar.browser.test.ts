@@ -60,7 +60,7 @@ describe("the lab bar", () => {
       .waitFor();
     await expect
       .poll(() => inspector().getByRole("listitem").allTextContents())
-      .toEqual(["node-1milk⟨3,0,0⟩", "node-2milk⟨3,0,0⟩", "node-3eggs⟨1,0,1⟩"]);
+      .toEqual(["node-1milk{node-1: 3}", "node-2milk{node-1: 3}", "node-3eggs{node-1: 1, node-3: 1}"]);
     await axe.look("key", '[data-part="inspector"]');
 
     await press("Heal");

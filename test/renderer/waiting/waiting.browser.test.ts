@@ -27,7 +27,7 @@ afterEach(() => {
 it("delivers in the list and drops on an arrow, beside another view", async () => {
   const { page } = real;
   await writeByHand();
-  await panel().locator("[data-message]").getByTitle("milk ⟨1,0,0⟩").first().waitFor();
+  await panel().locator("[data-message]").getByTitle("milk {node-1: 1}").first().waitFor();
   const axe = new Axe(real);
   await axe.look("list", '[data-part="waiting"]');
   expect(axe.found).toEqual([]);

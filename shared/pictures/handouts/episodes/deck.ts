@@ -69,7 +69,7 @@ export function episodeDeck(choice: Choice): EpisodeDeck {
   const ofEpisode = (episode: Episode) =>
     slideOf(episode.id, asLine(episode.title), (column, heightMax) => {
       const account = accountOf(inquiry, episode);
-      writeAccount(column, episode, account);
+      writeAccount(column, inquiry, episode, account);
       writeConditions(column, inquiry.eventLog, episode);
       // A slide has room for one picture.
       const illustration = illustrationFor(inquiry, episode);

@@ -160,7 +160,7 @@ function episodePage(
     column.write("quiet", [choice.title, describeCluster(eventLog), place].filter(Boolean).join(" · "));
     writeConditions(column, eventLog, episode);
     column.write("title", asLine(episode.title));
-    writeAccount(column, episode, account);
+    writeAccount(column, inquiry, episode, account);
     const table = episode.kind === "fault" ? tableOfRow(episode.example) : null;
     if (table !== null) column.writeTable(lacksTable ? withoutFigures(table) : table);
     if (illustration !== null) writeIllustration(column, illustration);

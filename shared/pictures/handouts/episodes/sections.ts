@@ -16,6 +16,9 @@ import type { Illustration } from "./illustration.ts";
 import { conditionRemarks, conditionsIn, withoutHeadline } from "../../../trace/conditions.ts";
 import { wholeSpanOf } from "../../../explain/episodes/groups.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
+import { comparedTable } from "./compared-table.ts";
+import type { Value } from "../../story/types.ts";
+import { storyOfPart } from "../../part/story.ts";
 
 /** A session, and what its user has chosen of it. */
 export interface Choice {
@@ -123,9 +126,28 @@ function writeRest(column: Column, { eventLog }: Inquiry, rest: readonly Episode
   }
 }
 
-export function writeAccount(column: Column, { notes }: Episode, { paragraphs }: Account): void {
+const tableGap = 12;
+
+/** The values on the lanes of an episode's diagram, whose colours its table shares. */
+function drawnValues(inquiry: Inquiry, episode: Episode, account: Account): Value[] {
+  if (!isLoaded(inquiry, episode)) return [];
+  const { story } = storyOfPart(episodeSource(inquiry, episode, undefined, account), { eventsMax: Infinity });
+  return story.bands.flatMap(({ values }) => values);
+}
+
+const valuesOf = new WeakMap<Account, readonly Value[]>();
+
+export function writeAccount(column: Column, inquiry: Inquiry, episode: Episode, account: Account): void {
+  const { paragraphs, comparison } = account;
   for (const text of paragraphs) column.write("body", text);
-  for (const { text } of notes) column.writeNote(text);
+  if (comparison !== undefined) {
+    // A page is written many times, until its diagram fits.
+    if (!valuesOf.has(account)) valuesOf.set(account, drawnValues(inquiry, episode, account));
+    const toneOf = (dot?: string) => valuesOf.get(account)!.find(({ id }) => id === dot)?.tone ?? "value-old";
+    column.add(comparedTable(comparison, column, toneOf), tableGap);
+    column.write("body", comparison.conclusion);
+  }
+  for (const { text } of episode.notes) column.writeNote(text);
 }
 
 function isLoaded({ eventLog }: Inquiry, { at, example }: Episode): boolean {

@@ -12,13 +12,19 @@ import { stampsCompared } from "../../../../trace/keys/write-stamps.ts";
 import { pairsOf, proofOf } from "../conflict.ts";
 import { describeAmnesia, describeConflict } from "./describe-conflict.ts";
 import { keyStoryOf } from "./key-story.ts";
+import { conflictComparison } from "./comparisons.ts";
 
 export function dotsOf(event: RecordedEvent): string[] {
   const { name, detail } = typed(event);
   return name === "discarded" ? [detail.dot ?? "", detail.by ?? ""] : [...(fieldOf(event, "dots") ?? [])];
 }
 
-export function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Draft {
+export const explainConflict = (inquiry: Inquiry, key: Key, event: RecordedEvent): Draft => ({
+  ...explainCause(inquiry, key, event),
+  comparison: conflictComparison(inquiry.eventLog, key, event),
+});
+
+function explainCause(inquiry: Inquiry, key: Key, event: RecordedEvent): Draft {
   const { eventLog, causality } = inquiry;
   const dots = dotsOf(event);
   const isDiscarded = event.name === "discarded";

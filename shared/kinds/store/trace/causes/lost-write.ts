@@ -35,8 +35,8 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
     };
   const discarded = eventLog.event(keyStoryOf(inquiry, flow.key).past.losses.get(dot)?.event ?? -1);
   if (discarded !== undefined && timeOrder(discarded, end) <= 0) {
-    const { answer, sentences } = explainConflict(inquiry, flow.key, discarded);
-    return { question, answer, sentences: inquiry.inTime([...sentences, inquiry.tell(reply)]) };
+    const { answer, comparison, sentences } = explainConflict(inquiry, flow.key, discarded);
+    return { question, answer, comparison, sentences: inquiry.inTime([...sentences, inquiry.tell(reply)]) };
   }
   const tenures = tenuresOf(eventLog, flow.key, dot).filter(({ gained }) => timeOrder(gained, end) < 0);
   const byNode = [...Map.groupBy(tenures, ({ node }) => node).values()];

@@ -10,6 +10,7 @@ import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import { detailOf } from "../../../../events/typed.ts";
 import type { RequestFlow } from "../flow.ts";
 import { avoidanceOf } from "./absence.ts";
+import { overwriteComparison } from "./comparisons.ts";
 
 export const nounOf = ({ op }: RecordedEvent): string =>
   op === "get" ? "read" : op === "delete" ? "deletion" : "write";
@@ -97,6 +98,7 @@ export function explainWrite(inquiry: Inquiry, flow: RequestFlow, reply: Recorde
       ...misses.answer,
       ...(hints.length > 0 ? [hinted] : []),
     ],
+    comparison: overwriteComparison(inquiry.eventLog, flow.key, stores),
     sentences: inquiry.inTime([
       ...[began, ...stores, ...hints, reply].map((each) => inquiry.tell(each)),
       ...misses.sentences,

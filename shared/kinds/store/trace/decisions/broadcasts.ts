@@ -2,8 +2,9 @@
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { detailOf, isLocal } from "../../../../events/typed.ts";
 import type { Compared, Decision } from "../../../../trace/decisions/decision.ts";
-import { type EventLog, programOrder } from "../../../../trace/event-log.ts";
-import { nodesAt } from "./version-numbers.ts";
+import type { NodeId, TimeMs } from "../../../../ids.ts";
+import { firstOfLab } from "../../../../trace/cluster.ts";
+import { type EventLog, naturalOrder, programOrder } from "../../../../trace/event-log.ts";
 import { quoted } from "./words.ts";
 
 type Verdict = Pick<Decision, "kind" | "action" | "reason">;
@@ -84,4 +85,12 @@ function tableOf(eventLog: EventLog, event: RecordedEvent): Compared | undefined
       },
     ],
   };
+}
+
+/** The nodes that have started by then, in the order of their positions in a vector. */
+function nodesAt(eventLog: EventLog, at: TimeMs): NodeId[] {
+  const first = (detailOf(firstOfLab(eventLog), "cluster").nodes ?? []) as readonly NodeId[];
+  const earlier = eventLog.lasting.filter((event) => isLocal(event, "start")).map(({ node }) => node);
+  const started = eventLog.lanes.filter((node) => (eventLog.lane(node)[0]?.at ?? Infinity) <= at);
+  return [...new Set([...first, ...earlier, ...started])].sort(naturalOrder);
 }

@@ -1,18 +1,19 @@
 /**
  * The numbers of a version, as a textbook writes them. There are four notations:
  *
- * - A version vector, ⟨2,0,1⟩, counts the writes of the key by node, the version's own included.
- * - A dot and a context, (node-1, 2) ⟨0,0,1⟩, count the same writes. They are used where a vector would be false: the
- *   second write at node-1 has not seen the first.
- * - The node's own dot and context, node-1:42 {node-3:17}, are used where the writes cannot be counted.
- * - Last-write-wins compares a stamp.
+ * - A version vector, {node-1: 2, node-3: 1}, counts the writes of the key by node, the version's own included. It names
+ *   its nodes, so that it cannot be taken for the vector clock of an event.
+ * - A dot and a context, (node-1, 2) {node-3: 1}, count the same writes. They are used for all versions of a key once a
+ *   vector would be false for one of them: the second write at node-1 has not seen the first.
+ * - Where the writes cannot be counted, dots and contexts have the nodes' raw counters. Only a table shows these, because
+ *   it has room to say so.
+ * - Last-write-wins compares timestamps: @ 14:03:07.250.
  *
  * All depend only on the events up to the moment that is shown.
  */
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { detailOf, isLocal } from "../../../../events/typed.ts";
-import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
-import { firstOfLab } from "../../../../trace/cluster.ts";
+import { detailOf } from "../../../../events/typed.ts";
+import type { Key, TimeMs } from "../../../../ids.ts";
 import type { Carried, HeldVersion } from "../../../../trace/decisions/numbers.ts";
 import { type EventLog, naturalOrder } from "../../../../trace/event-log.ts";
 import { stampText } from "../../../../trace/keys/write-stamps.ts";
@@ -20,18 +21,12 @@ import { isMerged } from "../../replication/strategies/behaviours.ts";
 import { type Context, partsOf } from "../replicas/contexts.ts";
 import { keyWrites, type KeyWrites } from "../replicas/key-writes.ts";
 
-interface VersionNumbers {
-  /** False: the counters are those of the nodes, and not places among the writes of the key. */
-  readonly isCounted: boolean;
+/** The counters are places among the writes of the key, or else the nodes' raw ones: see `isCountedAt`. */
+export interface VersionNumbers {
   readonly writer: string;
   readonly counter: number;
   readonly context: Context;
-  /** True when the context with the dot put in says the same as both. */
-  readonly isPlain: boolean;
 }
-
-/** A vector over more nodes than this names its entries, and leaves out the zeros. */
-export const positionsMax = 7;
 
 /** Null when the write is not recorded, and for a strategy that compares no contexts. */
 export function versionNumbers(writes: KeyWrites, dot: string, at: TimeMs): VersionNumbers | null {
@@ -40,57 +35,44 @@ export function versionNumbers(writes: KeyWrites, dot: string, at: TimeMs): Vers
   if (write === undefined || write.misleadsFrom <= at) return null;
   if (strategy === "last-write-wins" || isMerged(strategy)) return null;
   const [writer, counter] = partsOf(dot);
-  const isServerVector = strategy === "server-vectors";
-  if (writes.uncountedFrom <= at) {
-    const numbers = { isCounted: false, writer, counter, context: write.context, isPlain: isServerVector };
-    return write.hasForgotten && !isServerVector ? null : numbers;
-  }
+  if (!writes.isCountedAt(at))
+    return write.hasForgotten && strategy !== "server-vectors"
+      ? null
+      : { writer, counter, context: write.context };
   const context = new Map<string, number>();
   for (const [node, seen] of writes.replacedBy(write)) {
     const place = writes.get(`${node}:${seen}`)?.place;
     if (place === undefined) return null;
     context.set(node, place);
   }
-  const hasNoGap = (context.get(writer) ?? 0) === write.place - 1 && at < writes.unorderedFrom;
-  return { isCounted: true, writer, counter: write.place, context, isPlain: hasNoGap || isServerVector };
+  return { writer, counter: write.place, context };
 }
 
 export const vectorOf = ({ writer, counter, context }: VersionNumbers): Context =>
   new Map(context).set(writer, counter);
 
-/** The nodes that have started by then, in the order of their positions in a vector. */
-export function nodesAt(eventLog: EventLog, at: TimeMs): NodeId[] {
-  const first = (detailOf(firstOfLab(eventLog), "cluster").nodes ?? []) as readonly NodeId[];
-  const earlier = eventLog.lasting.filter((event) => isLocal(event, "start")).map(({ node }) => node);
-  const started = eventLog.lanes.filter((node) => (eventLog.lane(node)[0]?.at ?? Infinity) <= at);
-  return [...new Set([...first, ...earlier, ...started])].sort(naturalOrder);
+export const dotText = ({ writer, counter }: VersionNumbers): string => `(${writer}, ${counter})`;
+
+function vectorText(entries: Context): string {
+  const nodes = [...entries.keys()].sort(naturalOrder);
+  return `{${nodes.map((node) => `${node}: ${entries.get(node)}`).join(", ")}}`;
 }
 
-export const dotText = ({ isCounted, writer, counter }: VersionNumbers): string =>
-  isCounted ? `(${writer}, ${counter})` : `${writer}:${counter}`;
-
-function numbersText(numbers: VersionNumbers, nodes: readonly string[]): string {
-  const entries = numbers.isPlain ? vectorOf(numbers) : numbers.context;
-  const named = (separator: string) =>
-    [...entries.keys()]
-      .sort(naturalOrder)
-      .map((node) => `${node}${separator}${entries.get(node)}`)
-      .join(", ");
-  const hasPositions = nodes.length <= positionsMax && entries.keys().every((node) => nodes.includes(node));
-  const positions = nodes.map((node) => entries.get(node) ?? 0).join(",");
-  const text = numbers.isCounted ? `⟨${hasPositions ? positions : named(": ")}⟩` : `{${named(":")}}`;
-  return numbers.isPlain ? text : `${dotText(numbers)} ${text}`;
-}
-
-function shownNumbers(eventLog: EventLog, key: Key, dot: string, at: TimeMs): string | null {
-  const writes = keyWrites(eventLog, key);
-  if (writes.strategy === "last-write-wins") return stampText(writes.stampOf(dot, at));
-  const numbers = versionNumbers(writes, dot, at);
-  return numbers && numbersText(numbers, nodesAt(eventLog, at));
+/** The label beside a value. Null for raw counters, which would be mistaken for counts of writes. */
+export function numbersText(writes: KeyWrites, dot: string, at: TimeMs): string | null {
+  if (writes.strategy === "last-write-wins") {
+    const stamp = stampText(writes.stampOf(dot, at));
+    return stamp && `@ ${stamp}`;
+  }
+  const numbers = writes.isCountedAt(at) ? versionNumbers(writes, dot, at) : null;
+  if (numbers === null) return null;
+  return writes.needsDotsAt(at)
+    ? `${dotText(numbers)} ${vectorText(numbers.context)}`
+    : vectorText(vectorOf(numbers));
 }
 
 export const numbersOfVersion = (eventLog: EventLog, { key, dot, at }: HeldVersion): string | null =>
-  shownNumbers(eventLog, key, dot, at ?? eventLog.last);
+  numbersText(keyWrites(eventLog, key), dot, at ?? eventLog.last);
 
 /** The versions in a message. Empty unless the recording has the content of each. */
 export function versionsCarried(
@@ -114,7 +96,7 @@ export function versionsCarried(
       const content = writes.contentOf(dot, at);
       if (content === undefined) return [];
       const { op, value } = content;
-      carried.push({ key, dot, content: { op, value }, numbers: shownNumbers(eventLog, key, dot, at) });
+      carried.push({ key, dot, content: { op, value }, numbers: numbersText(writes, dot, at) });
     }
   }
   return carried;

@@ -1,88 +1,113 @@
-/** The table of a merge: the numbers of the versions that the node had, above those that it got. */
+/** The table that compares versions of a key: their version vectors, their dots and contexts, or their timestamps. */
+import { nodeOf } from "../../../../clock/dotted.ts";
 import type { NodeId, TimeMs } from "../../../../ids.ts";
+import { capitalised } from "../../../../text/phrases.ts";
 import type { Compared } from "../../../../trace/decisions/decision.ts";
-import { type EventLog, naturalOrder } from "../../../../trace/event-log.ts";
+import { naturalOrder } from "../../../../trace/event-log.ts";
 import { contentText } from "../../../../trace/keys/versions.ts";
 import { stampText } from "../../../../trace/keys/write-stamps.ts";
+import { isMerged } from "../../replication/strategies/behaviours.ts";
+import { noContext, partsOf } from "../replicas/contexts.ts";
 import type { KeyWrites } from "../replicas/key-writes.ts";
 import type { Merge } from "./merges.ts";
-import { dotText, nodesAt, positionsMax, vectorOf, versionNumbers } from "./version-numbers.ts";
+import { dotText, vectorOf, versionNumbers, type VersionNumbers } from "./version-numbers.ts";
 
-type Row = Omit<Compared["rows"][number], "cells"> & { readonly dot: string };
-
-/** A table of more versions would not fit beside a step. */
-const rowsMax = 6;
-
-/** Undefined unless the recording has the numbers of every version. */
-export function tableOf(eventLog: EventLog, writes: KeyWrites, merge: Merge): Compared | undefined {
-  const { at } = merge.event;
-  const rowsOf = (role: string, dots: readonly string[]): Row[] =>
-    dots.map((dot) => ({ role, dot, value: contentText(writes.contentOf(dot, at)) }));
-  const count = merge.had.length + merge.got.length;
-  if (merge.got.length === 0 || count > rowsMax) return undefined;
-  const rows = [...rowsOf("had", merge.had), ...rowsOf("got", merge.got)];
-  return writes.strategy === "last-write-wins"
-    ? stampTable(writes, rows, merge)
-    : vectorTable(writes, rows, nodesAt(eventLog, at), at);
+/** A version is compared with those of the other sides. */
+export interface Contender {
+  readonly dot: string;
+  readonly role: string;
+  readonly side: string;
 }
 
-function stampTable(writes: KeyWrites, rows: readonly Row[], { has, event }: Merge): Compared | undefined {
-  const stamps = rows.map(({ dot }) => stampText(writes.stampOf(dot, event.at)));
+/** A table of more versions would not fit beside a step. */
+export const rowsMax = 6;
+
+/** The versions that the node had, above those that it got. Undefined unless the recording has the numbers of each. */
+export function tableOf(writes: KeyWrites, { event: { at }, had, got, has }: Merge): Compared | undefined {
+  if (got.length === 0 || had.length + got.length > rowsMax) return undefined;
+  const all = Object.entries({ had, got }).flatMap(([role, dots]) =>
+    dots.map((dot) => ({ dot, role, side: role })),
+  );
+  if (writes.strategy === "last-write-wins") return stampTable(writes, all, has, at);
+  return all.every(({ dot }) => versionNumbers(writes, dot, at) !== null)
+    ? vectorTable(writes, all, at)
+    : undefined;
+}
+
+const headOf = (writes: KeyWrites, { role, dot }: Contender, at: TimeMs) => ({
+  role,
+  value: contentText(writes.contentOf(dot, at)),
+  dot,
+});
+
+/** Undefined unless every timestamp is recorded. */
+export function stampTable(
+  writes: KeyWrites,
+  all: readonly Contender[],
+  winners: readonly string[],
+  at: TimeMs,
+): Compared | undefined {
+  const stamps = all.map(({ dot }) => stampText(writes.stampOf(dot, at)));
   if (stamps.includes(null)) return undefined;
   const differ = new Set(stamps).size > 1;
   return {
-    title: `writes of ${writes.key}`,
-    columns: [{ name: "stamp" }],
-    rows: rows.map(({ dot, ...row }, index) => ({
-      ...row,
-      cells: [{ text: stamps[index]!, isDecisive: differ && has.includes(dot) }],
+    title: `Writes of ${writes.key}`,
+    columns: [{ name: "timestamp" }],
+    rows: all.map((each, index) => ({
+      ...headOf(writes, each, at),
+      cells: [{ text: stamps[index]!, isDecisive: differ && winners.includes(each.dot) }],
     })),
   };
 }
 
-/** If one version needs its dot and context, all rows show theirs. */
-function vectorTable(
-  writes: KeyWrites,
-  rows: readonly Row[],
-  nodes: readonly NodeId[],
-  at: TimeMs,
-): Compared | undefined {
-  const all = rows.flatMap(({ dot }) => versionNumbers(writes, dot, at) ?? []);
-  if (all.length < rows.length) return undefined;
-  const isPlain = all.every((numbers) => numbers.isPlain);
-  const vectors = all.map((numbers) => (isPlain ? vectorOf(numbers) : numbers.context));
-  const writers = all.flatMap((numbers) => [...vectorOf(numbers).keys()]);
-  const names = [...new Set([...(nodes.length <= positionsMax ? nodes : []), ...writers])].sort(naturalOrder);
-  const entry = (index: number, name: string): number => vectors[index]!.get(name) ?? 0;
-  const opposite = (index: number): number[] =>
-    [...rows.keys()].filter((other) => rows[other]!.role !== rows[index]!.role);
-  const isAhead = (index: number, name: string): boolean =>
-    opposite(index).length > 0 && opposite(index).every((other) => entry(index, name) > entry(other, name));
-  const coversDot = (index: number, name: string): boolean =>
-    opposite(index).some((other) => all[other]!.writer === name && all[other]!.counter <= entry(index, name));
-  const isUnseen = (index: number): boolean =>
-    opposite(index).length > 0 &&
-    opposite(index).every(
-      (other) =>
-        rows[other]!.dot !== rows[index]!.dot && entry(other, all[index]!.writer) < all[index]!.counter,
-    );
-  const title = isPlain ? `writes of ${writes.key}, by node` : `dot, and seen writes of ${writes.key}`;
+/** Of a version whose write is not recorded, such as one of an earlier session, only the raw dot is known. */
+export function numbersOrDot(writes: KeyWrites, dot: string, at: TimeMs): VersionNumbers | null {
+  const isUnrecorded = writes.get(dot) === undefined && !writes.isCountedAt(at) && writes.needsDotsAt(at);
+  if (!isUnrecorded || isMerged(writes.strategy)) return versionNumbers(writes, dot, at);
+  const [writer, counter] = partsOf(dot);
+  return { writer, counter, context: noContext };
+}
+
+/** `numbersOrDot` must know each version. A node has a column if some version has an entry for it. */
+export function vectorTable(writes: KeyWrites, contenders: readonly Contender[], at: TimeMs): Compared {
+  const hasDots = writes.needsDotsAt(at);
+  const all = contenders.map((contender) => {
+    const numbers = numbersOrDot(writes, contender.dot, at)!;
+    const entries = hasDots ? numbers.context : vectorOf(numbers);
+    return { ...contender, ...numbers, entry: (name: string): number => entries.get(name) ?? 0 };
+  });
+  const names = [...new Set(all.flatMap((each) => [...vectorOf(each).keys()]))].sort(naturalOrder);
+  const notation = hasDots ? "dots and contexts" : "version vectors";
   return {
-    title: all[0]!.isCounted ? title : `${isPlain ? "vector" : "dot and context"}, in the nodes' counters`,
+    title: writes.isCountedAt(at)
+      ? `${capitalised(notation)} of ${writes.key}`
+      : `Raw counters of ${writes.key}`,
     columns: [
-      ...(isPlain ? [] : [{ name: "dot" }]),
-      ...names.map((name) => (nodes.includes(name as NodeId) ? { node: name as NodeId } : { name })),
+      ...(hasDots ? [{ name: "dot" }] : []),
+      ...names.map((name) => (nodeOf(name) === name ? { node: name as NodeId } : { name })),
     ],
-    rows: rows.map(({ role, value }, index) => ({
-      role,
-      value: value!,
-      cells: [
-        ...(isPlain ? [] : [{ text: dotText(all[index]!), isDecisive: isUnseen(index) }]),
-        ...names.map((name) => ({
-          text: String(entry(index, name)),
-          isDecisive: isPlain ? isAhead(index, name) : coversDot(index, name),
-        })),
-      ],
-    })),
+    rows: all.map((own) => {
+      const others = all.filter(({ side }) => side !== own.side);
+      const holdsForOthers = (test: (other: typeof own) => boolean) =>
+        others.length > 0 && others.every(test);
+      const isUnseen = holdsForOthers(
+        (other) => other.dot !== own.dot && other.entry(own.writer) < own.counter,
+      );
+      const isDecisive = (name: string): boolean =>
+        hasDots
+          ? others.some(({ writer, counter }) => writer === name && counter <= own.entry(name))
+          : holdsForOthers((other) => own.entry(name) > other.entry(name));
+      const isRecorded = writes.get(own.dot) !== undefined;
+      return {
+        ...headOf(writes, own, at),
+        cells: [
+          ...(hasDots ? [{ text: dotText(own), isDecisive: isUnseen }] : []),
+          ...names.map((name) => ({
+            text: isRecorded ? String(own.entry(name)) : "?",
+            isDecisive: isDecisive(name),
+          })),
+        ],
+      };
+    }),
   };
 }

@@ -35,7 +35,7 @@ export function versionDecisions(eventLog: EventLog, step: readonly RecordedEven
     const isIgnored = event.type === "receive";
     const verdict = verdictOf({ ...merge, writes, isIgnored, named, source: sourceOf(by) }, step);
     const signed = [had, got].map((dots) => versionsSigned(writes, dots, event.at));
-    const compared = tableOf(eventLog, writes, merge);
+    const compared = tableOf(writes, merge);
     const signature = JSON.stringify([verdict.kind, event.node, key, by, ...signed]);
     return { ...verdict, event, signature, ...(compared && { compared }) };
   });

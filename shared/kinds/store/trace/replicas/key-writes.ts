@@ -4,6 +4,9 @@
  * The counter in a dot counts all events of its node, gossip included. A textbook counts only the writes of the key. Both
  * give the same order, so a counter can be replaced by its place among the node's writes of the key. That needs all of
  * these writes. So this module also finds the moment from which they cannot be counted any more.
+ *
+ * The timeline asks about a busy key several times a second, so only the new events are read. An event that arrives late
+ * undoes those after it.
  */
 import { nodeOf } from "../../../../clock/dotted.ts";
 import type { Stamp } from "../../../../clock/hybrid.ts";
@@ -12,12 +15,13 @@ import { detailOf, isLocal } from "../../../../events/typed.ts";
 import type { Key, TimeMs } from "../../../../ids.ts";
 import { oncePer } from "../../../../memoise.ts";
 import { firstOfLab, isJoined } from "../../../../trace/cluster.ts";
-import type { EventLog } from "../../../../trace/event-log.ts";
+import { type EventLog, lowerBound } from "../../../../trace/event-log.ts";
 import { reportedValues } from "../../../../trace/keys/holdings.ts";
 import { type Content, writeOf } from "../../../../trace/keys/versions.ts";
-import { eventsOfKey, isKeyComplete, listingsFor } from "../../../../trace/search/subjects.ts";
+import { eventsOfKey, holdingsOf, isKeyComplete, listingsFor } from "../../../../trace/search/subjects.ts";
 import type { ConflictStrategy } from "../../replication/settings.ts";
 import { type Context, isSeen, merged, noContext, partsOf } from "./contexts.ts";
+import { isNewAt } from "./new-key.ts";
 import { strategyOf } from "./write-basis.ts";
 
 interface RecordedWrite {
@@ -43,32 +47,43 @@ export class KeyWrites {
   readonly key: Key;
   readonly strategy: ConflictStrategy;
   /** From this moment on, the writes cannot be counted: one is not recorded, or a node writes under a new name. */
-  uncountedFrom: TimeMs = Infinity;
-  /** From this moment on, some write has seen another one, but not all that this one had seen. No plain vector says that. */
-  unorderedFrom: TimeMs = Infinity;
+  #uncountedFrom: TimeMs = Infinity;
+  /** From this moment on, a plain vector would be false for some write. */
+  #dottedFrom: TimeMs = Infinity;
+  /** Whether the recording begins before the first write of the key. */
+  #hasBeginning = false;
+  /** The first write and the number of listings, on which that depends. */
+  #beginningBasis = "";
   readonly #eventLog: EventLog;
+  /** The events of the key that have been read. */
+  readonly #events: RecordedEvent[] = [];
   readonly #writes = new Map<string, RecordedWrite>();
+  /** By writer. */
+  readonly #latest = new Map<string, RecordedWrite | undefined>();
   readonly #requests = new Map<string | undefined, RecordedEvent>();
   /** For each write: all that it and the earlier writes of its writer have seen. */
   readonly #pasts = new Map<string, Context>();
+  /** For each dot whose write is not recorded: when it was first named. The write may still arrive. */
+  readonly #missing = new Map<string, TimeMs>();
 
-  constructor(eventLog: EventLog, key: Key) {
+  constructor(eventLog: EventLog, key: Key, strategy: ConflictStrategy) {
     this.#eventLog = eventLog;
     this.key = key;
-    this.strategy = strategyOf(eventLog, key);
-    const isResumed = detailOf(firstOfLab(eventLog), "cluster").resumed === true;
-    if (isResumed || isJoined(eventLog) || !isKeyComplete(eventLog, key)) this.uncountedFrom = -Infinity;
-    const events = eventsOfKey(eventLog, key);
-    for (const event of events) if (isLocal(event, "request")) this.#requests.set(event.request, event);
-    const stores = events.filter((event) => isLocal(event, "stored"));
-    const latest = new Map<string, RecordedWrite>();
-    for (const event of stores) this.#add(event, latest);
-    for (const event of stores) this.#check(event);
+    this.strategy = strategy;
   }
 
   /** Undefined when the recording lacks the write, or its context. */
   get(dot: string): RecordedWrite | undefined {
     return this.#writes.get(dot);
+  }
+
+  isCountedAt(at: TimeMs): boolean {
+    return this.#hasBeginning && at < this.#uncountedFrom;
+  }
+
+  /** Once one version needs its dot and context, all versions of the key are written that way. */
+  needsDotsAt(at: TimeMs): boolean {
+    return this.strategy !== "server-vectors" && (!this.isCountedAt(at) || this.#dottedFrom <= at);
   }
 
   contentOf(dot: string, at: TimeMs): Content | undefined {
@@ -97,11 +112,64 @@ export class KeyWrites {
     return previous !== undefined && coversOwn ? merged([context, [partsOf(previous.dot)]]) : context;
   }
 
-  #add(event: RecordedEvent, latest: Map<string, RecordedWrite>): void {
+  /** `events` are all those of the key. It reads the ones that are new. */
+  catchUp(events: readonly RecordedEvent[]): void {
+    let same = this.#events.length;
+    while (same > 0 && this.#events[same - 1]!.id !== events[same - 1]?.id) same--;
+    if (same === events.length) return this.#findBeginning();
+    this.#undoFrom(
+      events.slice(same).reduce((moment, event) => {
+        const { dot = "", context } = detailOf(event, "stored");
+        return Math.min(moment, (context && this.#missing.get(dot)) ?? Infinity);
+      }, events[same]!.at),
+    );
+    const gained = events.slice(this.#events.length);
+    for (const event of gained) {
+      this.#events.push(event);
+      if (isLocal(event, "request")) this.#requests.set(event.request, event);
+    }
+    const stores = gained.filter((event) => isLocal(event, "stored"));
+    for (const event of stores) this.#add(event);
+    for (const event of stores) this.#check(event);
+    this.#findBeginning();
+  }
+
+  #findBeginning(): void {
+    const [first] = this.#writes.values();
+    const basis = `${first?.event.id} ${holdingsOf(this.#eventLog).length}`;
+    if (basis !== this.#beginningBasis) this.#hasBeginning = this.#isBeginning(first);
+    this.#beginningBasis = basis;
+  }
+
+  #isBeginning(first: RecordedWrite | undefined): boolean {
+    const eventLog = this.#eventLog;
+    if (isJoined(eventLog) || !isKeyComplete(eventLog, this.key)) return false;
+    if (detailOf(firstOfLab(eventLog), "cluster").resumed !== true) return true;
+    return first !== undefined && isNewAt(eventLog, this.key, first.event);
+  }
+
+  #undoFrom(moment: TimeMs): void {
+    const before = (at: TimeMs): TimeMs => (at < moment ? at : Infinity);
+    const undone = this.#events.splice(lowerBound(this.#events, ({ at }) => at < moment));
+    for (const event of undone.toReversed()) {
+      const write = this.#writes.get(detailOf(event, "stored").dot ?? "");
+      if (write === undefined) continue;
+      write.misleadsFrom = before(write.misleadsFrom);
+      if (write.event !== event) continue;
+      this.#writes.delete(write.dot);
+      this.#pasts.delete(write.dot);
+      this.#latest.set(partsOf(write.dot)[0], write.previous);
+    }
+    for (const [dot, at] of this.#missing) if (at >= moment) this.#missing.delete(dot);
+    this.#uncountedFrom = before(this.#uncountedFrom);
+    this.#dottedFrom = before(this.#dottedFrom);
+  }
+
+  #add(event: RecordedEvent): void {
     const { dot, context: entries, had = [] } = detailOf(event, "stored");
     if (dot === undefined || entries === undefined) return;
     const [writer, counter] = partsOf(dot);
-    const previous = latest.get(writer);
+    const previous = this.#latest.get(writer);
     const isCounterLost = previous !== undefined && counter <= partsOf(previous.dot)[1];
     if (isCounterLost || nodeOf(writer) !== writer) this.#stopCounting(event);
     const namesake = this.#writes.get(dot);
@@ -121,7 +189,7 @@ export class KeyWrites {
       misleadsFrom: isCounterLost ? event.at : Infinity,
     };
     this.#writes.set(dot, write);
-    if (!isCounterLost) latest.set(writer, write);
+    if (!isCounterLost) this.#latest.set(writer, write);
     this.#pasts.set(dot, merged([this.#pasts.get(previous?.dot ?? "") ?? noContext, this.replacedBy(write)]));
   }
 
@@ -133,27 +201,51 @@ export class KeyWrites {
   /** Every dot that an event names must be a recorded write. So must each entry of a context. */
   #check(event: RecordedEvent): void {
     const { dots = [], had = [], context = [], dot = "" } = detailOf(event, "stored");
-    if ([dot, ...dots, ...had, ...context].some((each) => !this.#writes.has(each))) this.#stopCounting(event);
+    for (const each of [dot, ...dots, ...had, ...context]) {
+      if (this.#writes.has(each) || this.#missing.has(each)) continue;
+      this.#missing.set(each, event.at);
+      this.#stopCounting(event);
+    }
     const write = this.#writes.get(dot);
-    if (write?.event !== event || event.at >= this.unorderedFrom) return;
+    if (write?.event === event && event.at < this.#dottedFrom && !this.#isPlain(write))
+      this.#dottedFrom = event.at;
+  }
+
+  /** A plain vector says that a write has seen the previous one of its writer, and all that the writes it covers had seen. */
+  #isPlain(write: RecordedWrite): boolean {
     const seen = this.replacedBy(write);
+    if (write.previous !== undefined && !isSeen(write.previous.dot, seen)) return false;
     const isCovered = ([writer, counter]: readonly [string, number]) => counter <= (seen.get(writer) ?? 0);
     const pasts = [...seen].map(([writer, counter]) => this.#pasts.get(`${writer}:${counter}`) ?? noContext);
-    if (!pasts.every((past) => past.entries().every(isCovered))) this.unorderedFrom = event.at;
+    return pasts.every((past) => past.entries().every(isCovered));
   }
 
   #stopCounting({ at }: RecordedEvent): void {
-    this.uncountedFrom = Math.min(this.uncountedFrom, at);
+    this.#uncountedFrom = Math.min(this.#uncountedFrom, at);
   }
 }
 
-const cacheOf = oncePer((_eventLog: EventLog) => new Map<Key, { revision: string; writes: KeyWrites }>());
+interface Cached {
+  readonly writes: KeyWrites;
+  /** It changes when events are added before or among the known ones. */
+  readonly past: string;
+  /** The version of the event log, and the number of the key's events in it. */
+  readonly version: number;
+  readonly count: number;
+}
 
-/** It is made anew only when the key has new events. */
+const cacheOf = oncePer((_eventLog: EventLog) => new Map<Key, Cached>());
+
 export function keyWrites(eventLog: EventLog, key: Key): KeyWrites {
-  const revision = `${eventsOfKey(eventLog, key).length} ${isKeyComplete(eventLog, key)} ${eventLog.epoch}`;
+  const { version, epoch, earlier } = eventLog;
+  const past = `${isKeyComplete(eventLog, key)} ${epoch} ${earlier}`;
   const cache = cacheOf(eventLog);
-  if (cache.get(key)?.revision !== revision)
-    cache.set(key, { revision, writes: new KeyWrites(eventLog, key) });
-  return cache.get(key)!.writes;
+  const known = cache.get(key)?.past === past ? cache.get(key) : undefined;
+  if (known?.version === version) return known.writes;
+  const events = eventsOfKey(eventLog, key);
+  const strategy = known?.count === events.length ? known.writes.strategy : strategyOf(eventLog, key);
+  const writes = known?.writes.strategy === strategy ? known.writes : new KeyWrites(eventLog, key, strategy);
+  writes.catchUp(events);
+  cache.set(key, { writes, past, version, count: events.length });
+  return writes;
 }

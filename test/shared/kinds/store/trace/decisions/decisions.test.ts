@@ -7,7 +7,7 @@ import { EventLog } from "../../../../../../shared/trace/event-log.ts";
 import { addEarlierEvents } from "../../../../../../shared/trace/search/subjects.ts";
 import { Instructor } from "../../../../lab/hand/instructor.ts";
 import { simulatedLab } from "../../../../lab/hand/simulated.ts";
-import { shownBy, shownIn, showSiblings } from "./shown.ts";
+import { explainedIn, shownBy, shownIn, showSiblings } from "./shown.ts";
 
 async function begin(...cluster: Parameters<Instructor["begin"]>): Promise<Instructor> {
   const by = new Instructor(simulatedLab(1, "real"));
@@ -22,8 +22,8 @@ it("tells two equal values of two clients at one node apart, by dot and context"
   const by = await begin();
   for (const client of ["ann", "bob"]) await by.put(1, "Tuesday", { client, context: {} });
   const { replicas, cards, sentences } = await shownBy(by);
-  expect(replicas[0]).toBe("Tuesday ⟨1,0,0⟩ | Tuesday (node-1, 2) ⟨0,0,0⟩");
-  expect(cards.at(-1)).toMatch(/: Tuesday ⟨1,0,0⟩ \| Tuesday \(node-1, 2\) ⟨0,0,0⟩$/);
+  expect(replicas[0]).toBe("Tuesday (node-1, 1) {} | Tuesday (node-1, 2) {}");
+  expect(cards.at(-1)).toMatch(/: Tuesday \(node-1, 1\) \{\} \| Tuesday \(node-1, 2\) \{\}$/);
   expect(sentences.at(-1)).toBe("node-1 keeps both: neither version has seen the other.");
 });
 
@@ -32,7 +32,7 @@ it("shows a tombstone as deleted, and ignores the copy that it has overtaken", a
   await by.put(1, "milk");
   void by.lab.send("data.delete", { node: "node-1", key: "cart" }).catch(() => undefined);
   const { waiting } = await by.lab.call("hand.set", { on: true });
-  expect((await shownBy(by)).cards).toContain("node-2: deleted ⟨2,0,0⟩");
+  expect((await shownBy(by)).cards).toContain("node-2: deleted {node-1: 2}");
   for (const { id } of waiting.filter(({ to }) => to === "node-2").toReversed())
     await by.lab.call("hand.deliver", { id });
   expect((await shownBy(by)).sentences.at(-1)).toBe(
@@ -59,25 +59,33 @@ it("counts nothing where the past of the key is not known", async () => {
   const events = await by.events();
   const writes = events.filter((event) => detailOf(event, "stored").context !== undefined);
   const [, milk, eggs] = writes.map((event) => detailOf(event, "stored").dot);
-  const uncounted = `eggs ${eggs} {${milk}}`;
-  expect(shownIn(EventLog.of(events)).replicas[0]).toBe("eggs ⟨3,0,0⟩");
+  expect(shownIn(EventLog.of(events)).replicas[0]).toBe("eggs {node-1: 3}");
 
   const resumed = events.with(0, { ...events[0]!, detail: { ...events[0]!.detail, resumed: true } });
-  expect(shownIn(EventLog.of(resumed)).replicas[0]).toBe(uncounted);
+  expect(shownIn(EventLog.of(resumed)).replicas[0]).toBe("eggs");
+  const [old, counter] = [milk, eggs].map((dot) => dot!.split(":")[1]);
+  expect(explainedIn(resumed).at(-1)).toEqual([
+    expect.stringMatching(/^Raw counters of cart +dot +node-1$/),
+    expect.stringContaining(` (node-1, ${old}) `),
+    expect.stringMatching(new RegExp(String.raw`^new eggs +\[\(node-1, ${counter}\)\] +\[${old}\]$`)),
+    expect.stringMatching(
+      /includes the dot of the old one, so node-1 replaces “milk” with “eggs”. .* raw counters/,
+    ),
+  ]);
   const withoutFirst = events.filter(({ request }) => request !== writes[0]!.request);
-  expect(shownIn(EventLog.of(withoutFirst)).replicas[0]).toBe(uncounted);
+  expect(shownIn(EventLog.of(withoutFirst)).replicas[0]).toBe("eggs");
 
   const from = events.find(({ request }) => request === writes[2]!.request)!.id;
   const part = new EventLog({ from, first: events[0]!.at, lanes: {}, lasting: [events[0]!] });
   part.append(events.filter(({ id }) => id >= from));
   const numbersInPart = () => numbersAt(part, asKey("cart"), writes[2]!.node, null)(eggs!);
-  expect(`eggs ${numbersInPart()}`).toBe(uncounted);
+  expect(numbersInPart()).toBeNull();
   addEarlierEvents(
     part,
     asKey("cart"),
     events.filter(({ id, key }) => id < from && key === "cart"),
   );
-  expect(numbersInPart()).toBe("⟨3,0,0⟩");
+  expect(numbersInPart()).toBe("{node-1: 3}");
 });
 
 it("counts nothing once a node writes under a new name", async () => {
@@ -90,5 +98,47 @@ it("counts nothing once a node writes under a new name", async () => {
     const { coordinator } = await by.lab.call("data.put", { node: "node-1", key: "cart", value: "eggs" });
     expect(coordinator).toBe("node-1");
   });
-  expect((await shownBy(by)).replicas[0]).toMatch(/^eggs node-1\._\w+:\d+ \{node-1:\d+.*\}$/);
+  expect((await shownBy(by)).replicas[0]).toBe("eggs");
+  expect(explainedIn(await by.events()).at(-1)![0]).toMatch(
+    /^Raw counters of cart +dot +node-1 +node-1\._\w+$/,
+  );
+});
+
+it("counts a key of a resumed cluster only if every node has listed all its data without that key", async () => {
+  const by = await begin();
+  await by.finish(await by.put(1, "milk"));
+  const [cluster, ...events] = await by.events();
+  const shownAfter = (third: object | null) => {
+    const listings = [{}, {}, third].flatMap((more, index) => {
+      const start = events.find(({ name, node }) => name === "start" && node === `node-${index + 1}`)!;
+      const detail = { lines: [], ms: 0, held: [["lamp", "node-1:7"]], heldHints: [], ...more };
+      return more === null ? [] : { ...start, name: "recovered", detail, id: events.at(-1)!.id + 1 + index };
+    });
+    const resumed = { ...cluster!, detail: { ...cluster!.detail, resumed: true } };
+    return shownIn(EventLog.of([resumed, ...events, ...listings])).replicas[0];
+  };
+  expect(shownAfter({})).toBe("milk {node-1: 1}");
+  const doubts = [
+    null,
+    { held: [["cart", "node-1:7"]] },
+    { heldHints: [["node-2", "cart", "node-1:7"]] },
+    { more: 1 },
+    { moreHints: 1 },
+  ];
+  expect(doubts.map(shownAfter)).toEqual(doubts.map(() => "milk"));
+});
+
+it("keeps a timestamp apart from its value, and explains the counter of a hybrid clock", async () => {
+  const by = await begin({ replication: { conflicts: { cart: "last-write-wins" } } });
+  await by.lab.call("node.clock", { node: "node-3", offset: -60_000 });
+  await by.finish(await by.put(1, "1"));
+  await by.finish(await by.put(3, "2"));
+  expect((await shownBy(by)).replicas[2]).toMatch(/^2 @ \d\d:\d\d:\d\d\.\d+\+1$/);
+  expect(
+    explainedIn(await by.events())
+      .at(-1)!
+      .at(-1),
+  ).toMatch(
+    /^The new version has the later timestamp, so node-3 replaces “1” with “2”. The number after “\+” is/,
+  );
 });

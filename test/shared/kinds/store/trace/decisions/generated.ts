@@ -37,6 +37,7 @@ class Session {
   readonly #tokenWrites: CommandParams<"data.put">[] = [];
   /** Most sessions keep their disks, so that their writes can be counted to the end. */
   readonly #losesData: boolean;
+  #keys = ["cart", "cart", "cart", "clock", "plain"];
 
   constructor(lab: DrivenLab, draw: Draw) {
     this.#lab = lab;
@@ -71,12 +72,34 @@ class Session {
     return name === "passTime" ? done : lab.pass(20);
   }
 
+  /**
+   * All nodes end, and start from their disks. Returns how the recording of the resumed cluster begins: with the first
+   * event, and the events from this index on. The key "list" is new in it.
+   */
+  async resume(): Promise<[first: RecordedEvent, from: number]> {
+    const lab = this.#lab;
+    await lab.call("hand.set", { on: false });
+    await lab.pass(500);
+    const nodes = lab.state().nodes.map(({ id }) => id);
+    for (const node of nodes) await lab.call("node.kill", { node }).catch(unlessRefused);
+    await lab.pass(500);
+    const [cluster, ...later] = lab.recorded();
+    const first = { ...cluster!, at: later.at(-1)!.at, detail: { ...cluster!.detail, nodes, resumed: true } };
+    for (const node of nodes) {
+      // A real node lists its keys at every start, and a simulated one when it finds another disk.
+      const { disk } = lab.lab.machineOf(node);
+      disk.load(disk.image());
+      await lab.call("node.restart", { node }).catch(unlessRefused);
+    }
+    await lab.pass(3_000);
+    await lab.call("hand.set", { on: true });
+    this.#keys = ["cart", "list", "list", "clock", "plain"];
+    return [first, later.length + 1];
+  }
+
   async #request(node: string): Promise<void> {
     const [lab, draw] = [this.#lab, this.#draw];
-    const [client, key] = [
-      draw.one(["ann", "bob", "eve"]),
-      draw.one(["cart", "cart", "cart", "clock", "plain"]),
-    ];
+    const [client, key] = [draw.one(["ann", "bob", "eve"]), draw.one(this.#keys)];
     const known = this.#contexts.get(`${client} ${key}`) ?? [];
     this.#contexts.set(`${client} ${key}`, known);
     const context = draw.one([undefined, undefined, {}, known.at(-1), known.at(-1), draw.shuffled(known)[0]]);
@@ -99,6 +122,8 @@ class Session {
   }
 }
 
+export const isResumed = (seed: number): boolean => seed % 4 === 2;
+
 export function playGenerated(seed: number): Promise<[readonly RecordedEvent[], NodeStep[]]> {
   return withNodeSteps(async () => {
     const draw = drawFrom(seed);
@@ -106,10 +131,18 @@ export function playGenerated(seed: number): Promise<[readonly RecordedEvent[], 
     await lab.call("cluster.new", clusterFor(draw));
     await lab.call("hand.set", { on: true });
     const session = new Session(lab, draw);
-    for (let count = 0; count < choiceCount; count++) await session.choose();
+    let resumed: Awaited<ReturnType<Session["resume"]>> | undefined;
+    for (let count = 0; count < choiceCount; count++) {
+      if (isResumed(seed) && count === choiceCount / 4) resumed = await session.resume();
+      await session.choose();
+    }
     // Joins end, and hints reach their owners.
     await lab.call("hand.set", { on: false });
     await lab.pass(3_000);
-    return lab.recorded();
+    if (resumed === undefined) return lab.recorded();
+    return [resumed[0], ...lab.recorded().slice(resumed[1])].map((event, index) => ({
+      ...event,
+      id: index + 1,
+    }));
   });
 }

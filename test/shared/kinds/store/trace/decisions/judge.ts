@@ -11,6 +11,7 @@ import { EventLog } from "../../../../../../shared/trace/event-log.ts";
 import { judgeQuorums } from "./judge-quorums.ts";
 import { type NodeStep, type RecordedStep, recordedSteps } from "./node-steps.ts";
 import { parseNumbers, parseRow, survivors } from "./textbook.ts";
+import { judgeComparisons } from "./judge-comparisons.ts";
 
 interface Judged {
   readonly findings: string[];
@@ -57,6 +58,13 @@ export function judge(events: readonly RecordedEvent[], steps: readonly NodeStep
     return { eventLog, step, decisions, count, expectEqual };
   });
   const writeCounts = new Map<string, number>();
+  // The recording of a resumed cluster lacks the earlier steps, so the keys that they wrote must have no counts.
+  const earlier = steps.slice(
+    0,
+    steps.findIndex(({ output }) => output === recorded[0]!.output),
+  );
+  for (const { key } of earlier.flatMap(writesIn))
+    for (const node of eventLog.lanes) writeCounts.set(`${node} ${key}`, Infinity);
   for (const each of cases) {
     count("steps");
     for (const { kind } of each.decisions) count(kind);
@@ -68,6 +76,7 @@ export function judge(events: readonly RecordedEvent[], steps: readonly NodeStep
       judgeKey(each, key);
   }
   judgeQuorums(cases);
+  judgeComparisons(eventLog, cases);
   return judged;
 }
 
@@ -98,10 +107,8 @@ function judgeKey(each: Case, key: Key): void {
   if (decisions.length === 1) judgeSentence(each, decisions[0]!, had, has, got);
 }
 
-const notationOf = (numbers: string | null | undefined): string =>
-  numbers == null
-    ? "nothing"
-    : ({ "⟨": "vector", "(": "counted dot" }[numbers[0]!] ?? (/^\d/.test(numbers) ? "stamp" : "node's dot"));
+const notationOf = (numbers: string | null): string =>
+  numbers === null ? "nothing" : parseNumbers(numbers).kind;
 
 /** The chips of the replica and those on the card of the message must imply what the node has afterwards. */
 function judgeCard(
@@ -129,8 +136,9 @@ function judgeCard(
     );
   }
   count("arrivals");
-  if (key === "cart") for (const { text } of shown) count(`shown as ${notationOf(text)}`);
+  for (const { text } of shown) count(`${key} shown as ${notationOf(text)}`);
   if (shown.some(({ text }) => text === null)) return count("arrivals without numbers");
+  expectEqual("notations", new Set(shown.map(({ text }) => notationOf(text))).size, 1);
   const isTie = key === "clock" && new Set(shown.map(({ text }) => text)).size < shown.length;
   if (isTie) return count("arrivals with equal stamps");
   expectEqual("different numbers", new Set(shown.map(({ text }) => text)).size, shown.length);
@@ -152,7 +160,7 @@ function judgeTable(
   const rows = compared.rows.map((row) => ({ ...row, numbers: parseRow(compared, row) }));
   const distinct = [...new Map(rows.toReversed().map((row) => [JSON.stringify(row.numbers), row])).values()];
   const kept = survivors(distinct);
-  count("tables");
+  count(compared.title.startsWith("Raw counters") ? "tables with raw counters" : "tables");
   if (kind === "key-forgotten")
     return expectEqual("forgotten", [...new Set(kept.map(({ value }) => value))], ["deleted"]);
   if (has !== null) expectEqual("table", kept.map(({ value }) => value!).sort(), has.map(textOf).sort());
@@ -211,7 +219,7 @@ function judgeCounting({ eventLog, step, expectEqual }: Case, writeCounts: Map<s
       ({ dot }) => dot.node === node,
     );
     const text = own && numbersAt(eventLog, key, node, at)(formatDot(own.dot));
-    if (!text?.includes("⟨")) continue;
+    if (!text?.includes("{")) continue;
     const numbers = parseNumbers(text);
     expectEqual(
       "count",

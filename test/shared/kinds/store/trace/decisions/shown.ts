@@ -10,6 +10,12 @@ import { waitingAt } from "../../../../../../shared/trace/demonstration/waiting.
 import { EventLog, timeOrder } from "../../../../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../../../../shared/trace/state/model.ts";
 import type { Instructor } from "../../../../lab/hand/instructor.ts";
+import type { RecordedEvent } from "../../../../../../shared/events/event.ts";
+import { explainRow } from "../../../../../../shared/explain/causes/rows.ts";
+import { Inquiry } from "../../../../../../shared/explain/explanation.ts";
+import { comparisonLines } from "../../../../../../shared/report/compared-lines.ts";
+import { Causality } from "../../../../../../shared/trace/order/causality.ts";
+import { outlineOf } from "../../../../../../shared/trace/outline/outline.ts";
 
 const key = asKey("cart");
 
@@ -39,6 +45,16 @@ export function shownIn(eventLog: EventLog) {
 
 export const shownBy = async (by: Instructor) => shownIn(EventLog.of(await by.events()));
 
+/** The comparisons in the explanations of the outline's rows, as `lightcone why` prints them. */
+export function explainedIn(events: readonly RecordedEvent[]): string[][] {
+  const eventLog = EventLog.of(events);
+  const inquiry = new Inquiry(eventLog, new Causality(eventLog));
+  return outlineOf(eventLog)
+    .rows.map((row) => comparisonLines(explainRow(inquiry, row)?.comparison))
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.map((line) => line.trim()).filter(Boolean));
+}
+
 const cells = (...texts: string[]) =>
   texts.map((text) => ({ text: text.replace("*", ""), isDecisive: text.endsWith("*") }));
 
@@ -51,12 +67,16 @@ export async function showSiblings(by: Instructor): Promise<void> {
   await by.choose("duplicate", "copy 1>3");
   await by.deliver("copy 1>3");
   const shown = await shownBy(by);
-  expect(shown.replicas).toEqual(["milk ⟨2,0,0⟩", "milk ⟨2,0,0⟩", "milk ⟨2,0,0⟩ | eggs ⟨1,0,1⟩"]);
+  expect(shown.replicas).toEqual([
+    "milk {node-1: 2}",
+    "milk {node-1: 2}",
+    "milk {node-1: 2} | eggs {node-1: 1, node-3: 1}",
+  ]);
   expect(shown.cards.toSorted()).toEqual([
     "node-1: ",
-    "node-1: eggs ⟨1,0,1⟩",
-    "node-2: eggs ⟨1,0,1⟩",
-    "node-3: milk ⟨2,0,0⟩",
+    "node-1: eggs {node-1: 1, node-3: 1}",
+    "node-2: eggs {node-1: 1, node-3: 1}",
+    "node-3: milk {node-1: 2}",
   ]);
   expect(shown.sentences.slice(-5)).toEqual([
     "node-1 replaces “bread” with “milk”: the new version has seen the old one.",
@@ -65,14 +85,28 @@ export async function showSiblings(by: Instructor): Promise<void> {
     "node-3 replaces “bread” with “eggs”: the new version has seen the old one.",
     "node-3 keeps both: neither version has seen the other.",
   ]);
-  expect(shown.table).toEqual({
-    title: "writes of cart, by node",
-    columns: [{ node: "node-1" }, { node: "node-2" }, { node: "node-3" }],
+  expect(shown.table).toMatchObject({
+    title: "Version vectors of cart",
+    columns: [{ node: "node-1" }, { node: "node-3" }],
     rows: [
-      { role: "had", value: "eggs", cells: cells("1", "0", "1*") },
-      { role: "got", value: "milk", cells: cells("2*", "0", "0") },
+      { role: "had", value: "eggs", cells: cells("1", "1*") },
+      { role: "got", value: "milk", cells: cells("2*", "0") },
     ],
   });
+  expect(explainedIn(await by.events())).toEqual([
+    [
+      "Version vectors of cart  node-1",
+      "old bread                 1",
+      "new milk                 [2]",
+      "The new vector is greater in one entry and smaller in none, so node-1 replaces “bread” with “milk”.",
+    ],
+    [
+      "Version vectors of cart  node-1  node-3",
+      "milk                     [2]      0",
+      "eggs                      1      [1]",
+      "Each vector is greater in one entry, so the versions are concurrent. node-3 keeps both.",
+    ],
+  ]);
   await by.deliver("copy 1>3");
   expect((await shownBy(by)).sentences.at(-1)).toBe("node-3 ignores “milk”: it has that version already.");
 }

@@ -1,11 +1,11 @@
-/** The heading of a node's column in a table: its short name in its colour. */
+/** The heading of a node's column in a table: its name in its colour. */
 import type { NodeId } from "../../shared/ids.ts";
 import { abbreviate } from "../../shared/text/abbreviate.ts";
 import { laneName } from "../../shared/trace/imported/sketched.ts";
 import { useNodeColours } from "../base/colours.ts";
 import { shortName } from "../base/nodes.ts";
 import { useLab } from "../base/store.ts";
-import styles from "./parts.module.css";
+import styles from "./compared-table.module.css";
 
 /** The short name of a lane, unless another lane has the same. */
 function headingOf(name: string, all: readonly string[]): string {
@@ -13,14 +13,21 @@ function headingOf(name: string, all: readonly string[]): string {
   return isShared ? abbreviate(name, all, 6) : shortName(name);
 }
 
-export function NodeHeading({ node, among }: { readonly node: NodeId; readonly among: readonly NodeId[] }) {
+interface Props {
+  readonly node: NodeId;
+  readonly among: readonly NodeId[];
+  /** True where there is room for the whole name. */
+  readonly isWhole?: boolean;
+}
+
+export function NodeHeading({ node, among, isWhole = false }: Props) {
   const eventLog = useLab((state) => state.eventLog);
   const colourOf = useNodeColours();
   const [name, names] = [laneName(eventLog, node), among.map((other) => laneName(eventLog, other))];
   return (
     <th scope="col" aria-label={name} title={name}>
       <span className={styles["column"]} style={{ background: colourOf(node).strong }}>
-        {headingOf(name, names)}
+        {isWhole ? name : headingOf(name, names)}
       </span>
     </th>
   );

@@ -8,28 +8,40 @@ import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { useCopies, useShownKeys } from "../cluster/use-copies.ts";
 import { toneOf } from "../waiting/message-chips.ts";
-import styles from "./decision.module.css";
+import styles from "./compared-table.module.css";
 import { NodeHeading } from "./node-heading.tsx";
+import type { Comparison } from "../../shared/explain/explanation.ts";
+import { cx } from "../base/ui/cx.ts";
+import { WholeNames } from "../base/ui/whole-names.tsx";
 
 interface Props {
   readonly compared: Compared;
   readonly about: Key | undefined;
+  readonly className?: string | undefined;
 }
 
-export function ComparedTable({ compared: { title, columns, rows }, about }: Props) {
+/** With more columns than this, the headings are the nodes' short names. */
+const wholeNamesMax = 3;
+
+export function ComparedTable({ compared: { title, columns, rows }, about, className }: Props) {
   const [shown] = useCopies(useSteadyModel(), useShownKeys());
   // A step of Raft names no key.
   const key = about ?? shown?.key;
   const nodes = columns.flatMap((column) => ("node" in column ? column.node : []));
   return (
-    <div ref={useScrollFocus<HTMLDivElement>()} className={styles["compared"]}>
+    <div ref={useScrollFocus<HTMLDivElement>()} className={cx(styles["compared"], className)}>
       <table>
         <thead>
           <tr>
             <th scope="col">{title}</th>
             {columns.map((column, index) =>
               "node" in column ? (
-                <NodeHeading key={index} node={column.node} among={nodes} />
+                <NodeHeading
+                  key={index}
+                  node={column.node}
+                  among={nodes}
+                  isWhole={columns.length <= wholeNamesMax}
+                />
               ) : (
                 <th key={index} scope="col">
                   {column.name}
@@ -39,10 +51,12 @@ export function ComparedTable({ compared: { title, columns, rows }, about }: Pro
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ role, value, cells }, index) => {
+          {rows.map(({ role, value, dot, cells }, index) => {
             const isOfKey = key !== undefined && value !== undefined;
             const { strong, soft } = colourOf(
-              isOfKey ? toneOf(shown, { key, content: { op: "put", value } }) : "value-old",
+              isOfKey
+                ? toneOf(shown, { key, ...(dot !== undefined && { dot }), content: { op: "put", value } })
+                : "value-old",
             );
             const look = { color: strong, background: soft };
             return (
@@ -72,6 +86,18 @@ export function ComparedTable({ compared: { title, columns, rows }, about }: Pro
           })}
         </tbody>
       </table>
+    </div>
+  );
+}
+
+/** The table of an explanation, with what follows from it. */
+export function ComparisonView({ comparison }: { readonly comparison: Comparison }) {
+  return (
+    <div className={styles["comparison"]} data-part="comparison">
+      <ComparedTable compared={comparison} about={comparison.key} />
+      <p>
+        <WholeNames text={comparison.conclusion} />
+      </p>
     </div>
   );
 }
