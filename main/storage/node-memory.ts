@@ -31,7 +31,7 @@ import type { NodeSql } from "./node-sql.ts";
 import type { ReachedFile } from "./reached-file.ts";
 import { copyIntact } from "./recovery/intact-copy.ts";
 import { recovery } from "./recovery/recover.ts";
-import type { Recovered, RecoveryProgress } from "./recovery/recovered.ts";
+import type { LogRecovery, Recovered, RecoveryProgress } from "./recovery/recovered.ts";
 import type { SnapshotStore } from "./snapshots/snapshot-store.ts";
 import type { Copied } from "./set-aside-log.ts";
 import { markUnconfirmed } from "./start-marks.ts";
@@ -68,6 +68,7 @@ export interface Memory {
   readonly lines: readonly string[];
   /** True when a person should know about some of it. */
   readonly isUnusual: boolean;
+  readonly recovery: LogRecovery;
 }
 
 const goneSentence =

@@ -86,7 +86,7 @@ export function* opening(options: OpeningOptions): Generator<RecoveryProgress, O
       const damage = databaseDamage(error);
       if (damage === null) throw error;
       const done = rescue(options, damage);
-      return withLines([...before, ...done], yield* open(options, lock));
+      return withLines([...before, ...done], asRescued(yield* open(options, lock)));
     }
   } catch (error) {
     placed?.undo?.();
@@ -99,6 +99,12 @@ function withLines(before: readonly string[], opened: OpenedNode): OpenedNode {
   if (before.length === 0) return opened;
   const { memory } = opened;
   return { ...opened, memory: { ...memory, lines: [...before, ...memory.lines], isUnusual: true } };
+}
+
+function asRescued(opened: OpenedNode): OpenedNode {
+  const { memory } = opened;
+  const replay = { ...memory.recovery.replay, isDatabaseDamaged: true } as const;
+  return { ...opened, memory: { ...memory, recovery: { ...memory.recovery, replay } } };
 }
 
 function* open(options: OpeningOptions, lock: DirectoryLock): Generator<RecoveryProgress, OpenedNode> {

@@ -44,7 +44,7 @@ import { NodeStoreError } from "./node-store-error.ts";
 import type { NodeTrace } from "./node-trace.ts";
 import { isFull, remedyFor } from "./refused-access.ts";
 import type { ReachedFile } from "./reached-file.ts";
-import type { RecoveryProgress } from "./recovery/recovered.ts";
+import type { LogRecovery, RecoveryProgress } from "./recovery/recovered.ts";
 import { DeletesStart } from "./shrinking/deletes-start.ts";
 import { peakOfFiles, shrinkCheckIntervalMs, ShrinkWatch } from "./shrinking/shrink-watch.ts";
 import { copiedBytesMax, isVacuumDue, shortenWal, vacuum } from "./shrinking/vacuum.ts";
@@ -104,6 +104,7 @@ export class NodeStore {
   /** What the start did, one sentence for each step. `isUnusual` is true when a person should know about it. */
   readonly lines: readonly string[];
   readonly isUnusual: boolean;
+  readonly recovery: LogRecovery;
   readonly #options: NodeStoreOptions;
   readonly #lock: DirectoryLock;
   readonly #sql: NodeSql;
@@ -161,7 +162,7 @@ export class NodeStore {
     broken.report = (error) => this.#break(error);
     ({ lock: this.#lock, sql: this.#sql, meta: this.#meta, trace: this.#trace } = opened);
     ({ tables: this.tables, log: this.log, source: this.source, snapshots: this.snapshots } = memory);
-    ({ lines: this.lines, isUnusual: this.isUnusual, clock: this.#clock } = memory);
+    ({ lines: this.lines, isUnusual: this.isUnusual, clock: this.#clock, recovery: this.recovery } = memory);
     this.#witness = this.source.kind === "file" ? new LogWitness(this.#meta, this.log) : null;
     this.#reached = this.source.kind === "sqlite" ? opened.reached : null;
     this.#kept = opened.kept;

@@ -12,6 +12,7 @@
  */
 import { merge, type VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { RecoveryMode } from "../../shared/contract/storage.ts";
+import type { RecoveryFacts } from "../../shared/events/names.ts";
 import type { NodeId } from "../../shared/ids.ts";
 import { raised } from "../storage/clocks/raised.ts";
 import { type VectorClockStore, VectorClockStoreError } from "../storage/clocks/vector-clock-store.ts";
@@ -19,6 +20,8 @@ import { type VectorClockStore, VectorClockStoreError } from "../storage/clocks/
 export interface ClockAtStart {
   readonly clock: VectorClock | null;
   readonly lines: readonly string[];
+  /** Why the clock is not the one that the configured store returned. */
+  readonly repair?: NonNullable<RecoveryFacts["clockRepair"]>;
   /** The one of these lines that blames a user's store. */
   readonly warning?: string;
 }
@@ -50,7 +53,7 @@ export async function clockAtStart(
     await keep(clock);
     await former?.delete(node);
     const line = `The vector clock was damaged (${problems.join(" ")}) The node goes on from the clock of its log with its own counter raised to ${clock[node]}.`;
-    return { clock, lines: [line] };
+    return { clock, lines: [line], repair: "damaged" };
   }
   if (left.clock !== null) {
     const clock = [...found, ...known()].reduce(merge);
@@ -59,7 +62,7 @@ export async function clockAtStart(
     // more.
     await former?.delete(node);
     const line = `The vector clock lay in another store: it was taken over from there, with the node's own counter at ${clock[node] ?? 0}.`;
-    return { clock, lines: [line] };
+    return { clock, lines: [line], repair: "moved" };
   }
   return own.clock === null ? { clock: null, lines: [] } : notBehind(node, own.clock, known());
 }
@@ -88,5 +91,5 @@ function notBehind(node: NodeId, saved: VectorClock, known: readonly VectorClock
   const clock = known.reduce(merge, saved);
   if (clock === saved) return { clock, lines: [] };
   const line = `The vector clock was older than the log: the node goes on from the newest of both, with its own counter at ${clock[node] ?? 0}.`;
-  return { clock, lines: [line] };
+  return { clock, lines: [line], repair: "outdated" };
 }

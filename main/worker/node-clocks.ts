@@ -127,13 +127,18 @@ async function plugInClockAtStart(
   const isBlameless = store.clockPlugIn !== file || store.isUnusual || copy.lines.length > 0;
   if (own.problem === undefined && isBlameless) {
     const line = `The vector clock was taken over into ${file}, with the node's own counter at ${clock[node] ?? 0}.`;
-    return { clock, lines: [...copy.lines, line] };
+    return { clock, lines: [...copy.lines, line], repair: copy.repair ?? "moved" };
   }
   const what =
     own.problem ??
     `${saveLine}: the clock store has forgotten: load returned ${JSON.stringify(own.clock)}, although ${JSON.stringify(copy.clock)} was saved.`;
   const warning = `${what} ${node} goes on with its own copy of the clock, so nothing is lost. Test the store with "lightcone check-store".`;
-  return { clock, lines: [...copy.lines, warning], warning };
+  return {
+    clock,
+    lines: [...copy.lines, warning],
+    warning,
+    repair: own.problem === undefined ? "outdated" : "damaged",
+  };
 }
 
 /** Throws VectorClockStoreError. */

@@ -4,6 +4,8 @@
  */
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
+import type { RecoveryFacts } from "../../shared/events/names.ts";
+import type { RecoveryReport } from "../../shared/node/recovered-event.ts";
 import { FaultyDisk } from "../storage/disk/faulty-disk.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";
 import { NodeStore } from "../storage/node-store.ts";
@@ -23,6 +25,8 @@ export interface NodeStorage {
   readonly clock: VectorClock | null;
   /** What the start did, in sentences. */
   readonly lines: readonly string[];
+  /** The same as values. */
+  readonly facts: RecoveryFacts;
   /** True when a person should know about some of it. */
   readonly isUnusual: boolean;
   /** The line about a fault of the user's clock store, which a lab shows too. */
@@ -33,6 +37,12 @@ export interface NodeStorage {
   readonly recoveryMs: number;
   close(): Promise<void>;
 }
+
+export const recoveryReport = ({ lines, recoveryMs, facts }: NodeStorage): RecoveryReport => ({
+  lines,
+  ms: Math.round(recoveryMs),
+  ...facts,
+});
 
 /**
  * When it throws, everything is undone. `report` receives a sentence about each later problem that was survived,
@@ -74,6 +84,11 @@ export async function openNodeStorage(
       clocks,
       clock: start.clock,
       lines: [...store.lines, ...start.lines],
+      facts: {
+        ...store.recovery,
+        ...(start.clock !== null && { loadedClock: start.clock }),
+        ...(start.repair !== undefined && { clockRepair: start.repair }),
+      },
       isUnusual: store.isUnusual || start.lines.length > 0,
       warning: start.warning,
       recoveredTo: store.log.last,

@@ -16,6 +16,7 @@ import {
   record,
   text,
   texts,
+  type Written,
   type WrittenDetails,
 } from "./schema.ts";
 import { finding } from "./finding.ts";
@@ -74,6 +75,33 @@ const strongKeys = optional(
   ),
 );
 
+/** What a start has read and repaired. A simulated disk has no log, so its node records only `damage`. */
+const recoveryFacts = {
+  replay: optional(
+    object({
+      log: oneOf("sqlite", "file", "memory"),
+      transactions: number,
+      first: optional(number),
+      last: optional(number),
+      snapshot: optional(object({ position: number, rows: number })),
+      tornBytes: optional(number),
+      damagedSnapshots: optional(number),
+      isDatabaseDamaged: mark,
+    }),
+  ),
+  damage: optional(
+    object({
+      mode: oneOf("rebuild", "truncate", "salvage"),
+      lost: optional(list(object({ first: number, last: nullable(number) }))),
+      discarded: optional(number),
+      values: optional(number),
+    }),
+  ),
+  loadedClock: optional(record(number)),
+  clockRepair: optional(oneOf("damaged", "outdated", "moved")),
+};
+export type RecoveryFacts = Written<typeof recoveryFacts>;
+
 /** Emitted by nodes. */
 export const nodeEvents = {
   /** First event of every life. */
@@ -89,11 +117,19 @@ export const nodeEvents = {
    * has up to 5,000 keys, each followed by its dots, and `more` counts the rest. `heldValues` has versions as key, dot and
    * value, with no value for a tombstone. `longValues` has the beginnings of long ones. Both may leave some out. `seen`
    * has the rest of each key's context.
+   *
+   * `replay` has the number of `transactions` that were replayed, the positions of the `first` and the `last`, the
+   * `snapshot` before them, and the `tornBytes` of an unfinished last write. `isDatabaseDamaged`: node.db was replaced by
+   * what could be read of it. `damage` has the recovery `mode` that was applied, the ranges of `lost` transactions (`last`
+   * is null for the end of the log), and the number of intact ones that were `discarded`. A simulated node has no log,
+   * and counts its damaged `values`. `loadedClock` is the vector clock from which the node continues. With `clockRepair`,
+   * the clock store did not have it: its clock was "damaged", "outdated", or "moved" from another store.
    */
   recovered: {
     lines: texts,
     /** Duration in milliseconds. */
     ms: number,
+    ...recoveryFacts,
     ...holdings,
     strongKeys,
     /** Each hint as its target, its key and its dots. `moreHints` counts those that are left out. */
@@ -265,8 +301,15 @@ export const labEvents = {
   },
   /** The lab has removed a node. `endedProcess`: the same command has stopped or killed it first. */
   "node-removed": { node: text, endedProcess: optional(boolean) },
-  /** A node's process has started. `ports`: of a real server, those on 127.0.0.1 that lead to it. */
-  "node-started": { node: text, pid: number, life: number, clockStore: text, ports: optional(list(number)) },
+  /** A node's process has started. `ports`: of a real server, those on 127.0.0.1 that lead to it. `isTorn`: a simulated node has dropped a torn last commit. */
+  "node-started": {
+    node: text,
+    pid: number,
+    life: number,
+    clockStore: text,
+    ports: optional(list(number)),
+    isTorn: mark,
+  },
   /**
    * In a joined cluster, in place of "node-started": the lab hears the node from now on, for the first time or again.
    * Another `life` than before means that the node has restarted. Its host's clock is `offsetMs` ahead of the lab's.

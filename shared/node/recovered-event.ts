@@ -1,6 +1,7 @@
 /** The trace event "recovered": what a start did with the data on the disk. The host puts it into the node's lane. */
 import type { TimeMs } from "../ids.ts";
 import type { Detail } from "../events/event.ts";
+import type { RecoveryFacts } from "../events/names.ts";
 import type { Emitted, NodeCore } from "./types.ts";
 
 /** If a node has more keys than this, the event leaves out the others, and readers keep the earlier state for them. */
@@ -28,11 +29,11 @@ export const heldDetail = (core: NodeCore): Detail => {
   return { held, ...(all.length > held.length && { more: all.length - held.length }) };
 };
 
-/** `lines`: one sentence for each thing that was read or done about damage. A kind may add further details. */
-export const recoveredEvent = (
-  detail: Detail & { lines: readonly string[]; ms: number },
-  at: TimeMs,
-): Emitted => ({
+/** What the host knows about a start. `lines`: one sentence for each thing that was read or done about damage. */
+export type RecoveryReport = RecoveryFacts & { readonly lines: readonly string[]; readonly ms: number };
+
+/** A kind may add further details. */
+export const recoveredEvent = (detail: Detail & RecoveryReport, at: TimeMs): Emitted => ({
   at,
   type: "local",
   op: "internal",

@@ -7,7 +7,7 @@ import { callAnswered } from "../scenario/client-answers.ts";
 import type { ClientCall } from "../scenario/run.types.ts";
 import type { Scenario } from "../scenario/schema.ts";
 import type { Detail } from "../events/event.ts";
-import { heldDetail, recoveredEvent } from "../node/recovered-event.ts";
+import { heldDetail, recoveredEvent, type RecoveryReport } from "../node/recovered-event.ts";
 import type { Translated } from "./clients.ts";
 import type { DiskLayout } from "./disk-recovery.ts";
 import type { SimulatedHost } from "./host.ts";
@@ -27,7 +27,7 @@ export interface KindAdapter {
   /** True when a run may begin, as far as this node is concerned. */
   isReady(host: SimulatedHost, nodes: number): boolean;
   /** The event of a start that has not found the data which the last life left. */
-  recovered(host: SimulatedHost, lines: readonly string[], at: TimeMs): Emitted;
+  recovered(host: SimulatedHost, report: RecoveryReport, at: TimeMs): Emitted;
   translate(request: ClientCall["request"]): Translated;
   /** The command that gives a node's timers their ordinary lengths. Absent when they have them already. */
   readonly ordinaryTimers?: Tagged;
@@ -47,7 +47,7 @@ export const plainAdapter = (kind: NodeKind): KindAdapter => ({
   timers: () => definedTimers,
   // Events that are not durable yet are not in the trace, so the run must not begin before that.
   isReady: ({ core, isIdle }) => isIdle && core.phase === "ready",
-  recovered: ({ core }, lines, at) => recoveredEvent({ lines, ms: 0, ...heldDetail(core) }, at),
+  recovered: ({ core }, report, at) => recoveredEvent({ ...report, ...heldDetail(core) }, at),
   translate: (request) => {
     if (request.kind === "data") {
       const { op, key, value } = request;

@@ -16,6 +16,7 @@
  */
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Key } from "../ids.ts";
+import type { RecoveryReport } from "../node/recovered-event.ts";
 import { Tables } from "../node/tables/tables.ts";
 import type { Mutation } from "../node/tables/types.ts";
 import type { Disk, NodeOutput } from "../node/types.ts";
@@ -64,7 +65,9 @@ type CrashOutcome = "kept" | "lost" | "torn" | null;
 /** The result of a start: what the node finds, and a sentence for each repair. */
 interface Start {
   readonly disk: Disk;
-  readonly lines: readonly string[];
+  readonly report: RecoveryReport;
+  /** True when it has dropped a torn commit. */
+  readonly isTorn: boolean;
   /** True when the data is not what the previous process left there. */
   readonly isChanged: boolean;
 }
@@ -195,9 +198,8 @@ export class SimulatedDisk {
     const content = this.#content;
     const found = recovered(content.tables, content.damaged, recovery, this.#layout);
     if (typeof found === "string") return found;
-    const lines = this.#isTorn
-      ? ["found its last commit torn in two and dropped it", ...found.lines]
-      : found.lines;
+    const [isTorn, { mode }, values] = [this.#isTorn, recovery, content.damaged.size];
+    const lines = isTorn ? ["found its last commit torn in two and dropped it", ...found.lines] : found.lines;
     const isChanged = this.#isChanged || found.lines.length > 0;
     this.#isTorn = false;
     this.#isChanged = false;
@@ -210,7 +212,8 @@ export class SimulatedDisk {
       ...(content.isUnflushed && { isUnflushed: true }),
     };
     content.isUnflushed = !this.isSynced;
-    return { disk, lines, isChanged };
+    const report = { lines, ms: 0, ...(values > 0 && mode !== "strict" && { damage: { mode, values } }) };
+    return { disk, report, isTorn, isChanged };
   }
 
   loseClock(): void {

@@ -247,13 +247,19 @@ export class Machines implements HostOwner {
       );
       return;
     }
-    for (const line of found.lines) owner.lab("note", { text: `${node} ${line}.` });
+    for (const line of found.report.lines) owner.lab("note", { text: `${node} ${line}.` });
     const life = disk.beginLife(Math.floor(this.time.now));
     const process = new SimulatedHost(adapter.kind, this.#contextOf(machine, life), found.disk, disk, this);
     process.repliesEarly = this.#options.repliesEarly && clocks === "durable";
     machine.process = process;
     machine.status = "running";
-    owner.lab("node-started", { node, pid: machine.pid, life, clockStore: clockStoreOf(clocks) });
+    owner.lab("node-started", {
+      node,
+      pid: machine.pid,
+      life,
+      clockStore: clockStoreOf(clocks),
+      ...(found.isTorn && { isTorn: true }),
+    });
     owner.processStarted(process);
     const { wall } = machine;
     if (wall !== null) {
@@ -262,7 +268,7 @@ export class Machines implements HostOwner {
     }
     process.input({ kind: "tick" });
     for (const evicted of this.#evicted) process.input({ kind: "evict", node: evicted });
-    if (found.isChanged) process.emit(adapter.recovered(process, found.lines, this.time.now));
+    if (found.isChanged) process.emit(adapter.recovered(process, found.report, this.time.now));
     const { started } = machine;
     machine.started = null;
     started?.();

@@ -86,7 +86,11 @@ export class FileLogSource implements LogSource {
       this.#keepNames();
       const lines = end.dataEnd > end.at ? [this.#cut(end, scan.last)] : [];
       this.#writeAgain(end);
-      return { log: this.#goOn(scan, end), lines };
+      return {
+        log: this.#goOn(scan, end),
+        lines,
+        ...(lines.length > 0 && { tornBytes: end.dataEnd - end.at }),
+      };
     });
   }
 

@@ -115,6 +115,8 @@ export interface OpenedLog {
   readonly log: TransactionLog;
   /** What was done on the way, one sentence each. */
   readonly lines: readonly string[];
+  /** The length of an unfinished last append that was removed. */
+  readonly tornBytes?: number;
 }
 
 export type LogErrorKind =

@@ -66,7 +66,7 @@ export function* recovery(options: RecoverOptions, loader?: Loader): Generator<R
   if (opened.log.last !== replay.position)
     throw new Error(`the log was read up to ${replay.position} and goes on after ${opened.log.last}`);
   const lines = [...setBrokenAside(snapshots, base.broken), describeRead(base), ...opened.lines];
-  return result(options, base.replay.tables, clock, opened, lines, []);
+  return result(options, base, base.replay.tables, clock, opened, lines, []);
 }
 
 /** Whether an earlier start discarded this log, but was interrupted before it set the log aside. */
@@ -120,6 +120,7 @@ function finishSettling(options: RecoverOptions, base: Base, scan: LogScan): Rec
   base.replay.finish();
   return result(
     options,
+    base,
     base.replay.tables,
     base.clock,
     opened,

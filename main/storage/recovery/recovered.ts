@@ -1,6 +1,7 @@
 /** Options and results of a recovery. */
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { RecoveryMode } from "../../../shared/contract/storage.ts";
+import type { RecoveryFacts } from "../../../shared/events/names.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import type { Replay } from "../../../shared/node/tables/replay.ts";
 import type { Schema } from "../../../shared/node/tables/schema.ts";
@@ -9,7 +10,7 @@ import type { Position, SchemaVersions } from "../../../shared/node/tables/types
 import type { RefillRules } from "../data-layout.ts";
 import type { Damage, LogSource, OpenedLog, TransactionLog } from "../log/transaction-log.ts";
 import type { Copied } from "../set-aside-log.ts";
-import type { DamagedSnapshot, SnapshotStore } from "../snapshots/snapshot-store.ts";
+import type { DamagedSnapshot, SnapshotInfo, SnapshotStore } from "../snapshots/snapshot-store.ts";
 
 export interface RecoverOptions {
   readonly source: LogSource;
@@ -36,6 +37,9 @@ export interface RecoveryProgress {
   readonly transactions: number;
 }
 
+/** What a start has read and repaired, as the event "recovered" has it. */
+export type LogRecovery = Required<Pick<RecoveryFacts, "replay">> & Pick<RecoveryFacts, "damage">;
+
 export interface Recovered {
   readonly tables: Tables;
   /** Position of the last transaction in the tables; the next one gets the number after it. */
@@ -49,6 +53,14 @@ export interface Recovered {
   readonly lines: readonly string[];
   /** Damage to the log, without torn tails. */
   readonly damage: readonly Damage[];
+  readonly recovery: LogRecovery;
+}
+
+/** What a start has read. */
+interface Read {
+  readonly replay: Replay;
+  readonly info: SnapshotInfo | null;
+  readonly broken: readonly DamagedSnapshot[];
 }
 
 export function setBrokenAside(snapshots: SnapshotStore, broken: readonly DamagedSnapshot[]): string[] {
@@ -58,15 +70,35 @@ export function setBrokenAside(snapshots: SnapshotStore, broken: readonly Damage
 }
 
 export function result(
-  { schema }: RecoverOptions,
+  { schema, source }: RecoverOptions,
+  read: Read,
   tables: Tables,
   clock: VectorClock,
-  { log }: OpenedLog,
+  { log, tornBytes }: OpenedLog,
   lines: readonly string[],
   damage: readonly Damage[],
 ): Recovered {
   log.setVersions(schema.versions);
-  return { tables, position: log.last, versions: schema.versions, clock, log, lines, damage };
+  const { info, broken } = read;
+  const { first, position: last, counts } = read.replay;
+  const replay = {
+    log: source.kind,
+    transactions: counts.transactions,
+    ...(first !== null && { first, last }),
+    ...(info !== null && { snapshot: { position: info.position, rows: counts.rows } }),
+    ...(tornBytes !== undefined && { tornBytes }),
+    ...(broken.length > 0 && { damagedSnapshots: broken.length }),
+  };
+  return {
+    tables,
+    position: log.last,
+    versions: schema.versions,
+    clock,
+    log,
+    lines,
+    damage,
+    recovery: { replay },
+  };
 }
 
 export const progressOf = ({ position, counts }: Replay): RecoveryProgress => ({

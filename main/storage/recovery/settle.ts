@@ -30,6 +30,7 @@ import type { Damage, LogScan } from "../log/transaction-log.ts";
 import type { SnapshotHead, SnapshotStore } from "../snapshots/snapshot-store.ts";
 import type { Base } from "./base.ts";
 import {
+  type LogRecovery,
   progressOf,
   type Recovered,
   type RecoverOptions,
@@ -54,7 +55,7 @@ export function* settle(
   damage: readonly Damage[],
 ): Generator<RecoveryProgress, Recovered> {
   const { source, snapshots, schema, now } = options;
-  const { tables, clock, at, index, lines: decided } = yield* decide(options, base, scan, damage);
+  const { tables, clock, at, index, lines: decided, repair } = yield* decide(options, base, scan, damage);
   const lines = [...(source.keepCopy?.() ?? [])];
   const copied = damage.some(isLoss)
     ? options.beforeLoss?.(intactTransactions(snapshots, base, scan), tables)
@@ -76,7 +77,8 @@ export function* settle(
     ...(copied === undefined ? [] : [copied]),
     `The log goes on after ${position}.`,
   );
-  return result(options, tables, clock, opened, lines, damage);
+  const recovered = result(options, base, tables, clock, opened, lines, damage);
+  return { ...recovered, recovery: { ...recovered.recovery, damage: repair } };
 }
 
 /** The data with which a node goes on, and why. */
@@ -87,6 +89,7 @@ export interface Decision {
   readonly at: TimeMs | undefined;
   readonly index: number;
   readonly lines: readonly string[];
+  readonly repair: NonNullable<LogRecovery["damage"]>;
 }
 
 /** Reads everything that is sound and changes nothing. Throws RecoveryError. */
@@ -126,7 +129,12 @@ export function* decide(
   const tables = new Tables(index);
   for (const row of rows) if (losses.length === 0 || !refill?.isVoidAfterLoss(row)) tables.apply(row);
   if (mark.row !== undefined) tables.apply(mark.row);
-  return { tables, clock, at, index, lines: [...describeDamage(damage), outcomes[mode](base, givenUp)] };
+  const lost = losses.map(({ after, before }) => ({
+    first: after + 1,
+    last: before === null ? null : before - 1,
+  }));
+  const lines = [...describeDamage(damage), outcomes[mode](base, givenUp)];
+  return { tables, clock, at, index, lines, repair: { mode, lost, discarded: givenUp } };
 }
 
 /** What follows from the rows before the first loss. */

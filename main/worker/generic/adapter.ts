@@ -17,6 +17,7 @@ import {
   settingsTyped,
   type TypedFlags,
 } from "../options.ts";
+import { recoveryReport } from "../node-storage.ts";
 import { parseAddress } from "../peers/address.ts";
 import { Seeds } from "../peers/seeds.ts";
 import { genericApi } from "./routes.ts";
@@ -77,8 +78,7 @@ export function genericSetup(kind: NodeKind, flags: TypedFlags): GenericSetup {
       return {
         api: { readiness: readinessOf(parts.core), ...genericApi(kind, parts, options.requestTimeout) },
         started() {
-          const { lines, recoveryMs } = parts.storage;
-          const detail = { lines, ms: Math.round(recoveryMs), ...heldDetail(parts.core) };
+          const detail = { ...recoveryReport(parts.storage), ...heldDetail(parts.core) };
           parts.host.emit(recoveredEvent(detail, now()));
         },
         retime: (message) => parts.host.command(message),

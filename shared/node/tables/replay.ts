@@ -17,6 +17,7 @@ export class Replay {
   readonly #schema: Schema;
   readonly #load: (mutation: Mutation) => void;
   #position: Position;
+  #first: Position | null = null;
   #replaying = true;
 
   /** `position`: the position of the snapshot, or 0 without a snapshot. `load` puts a mutation into the tables. */
@@ -41,6 +42,11 @@ export class Replay {
     return this.#position;
   }
 
+  /** Position of the first transaction that was applied; null before that. */
+  get first(): Position | null {
+    return this.#first;
+  }
+
   /** Applies the rows of a snapshot. Throws SchemaError. */
   rows(rows: Iterable<Mutation>, versions: SchemaVersions): void {
     for (const row of rows) {
@@ -58,6 +64,7 @@ export class Replay {
       throw new RangeError(`transaction ${position} is replayed after ${this.#position}`);
     if (mutations.length === 1) this.#apply(mutations[0]!, versions);
     else this.#applyAll(mutations, versions);
+    this.#first ??= position;
     this.#position = position;
     this.counts.transactions += 1;
     this.counts.mutations += mutations.length;

@@ -7,6 +7,7 @@ import type { MessageBody } from "../../../../shared/kinds/store/replica/types.t
 import { now } from "../../../time.ts";
 import type { Extension, NodeParts } from "../../../worker/adapter.ts";
 import type { HostHooks } from "../../../worker/host.ts";
+import { recoveryReport } from "../../../worker/node-storage.ts";
 import { NamesakeError } from "../../../worker/peers/namesake.ts";
 import type { DataLimit } from "./data-limit.ts";
 import { handleData } from "./data-routes.ts";
@@ -60,8 +61,7 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
     started() {
       hasStarted = true;
       storage.store.shrinkWith(() => dataLimit.bytes);
-      const { lines, recoveryMs } = storage;
-      host.emit(recoveredEvent(replica, lines, Math.round(recoveryMs), now()));
+      host.emit(recoveredEvent(replica, recoveryReport(storage), now()));
     },
     emitted(event) {
       replication.observe(event);

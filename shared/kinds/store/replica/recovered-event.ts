@@ -6,7 +6,11 @@
  * reports its versions.
  */
 import type { TimeMs } from "../../../ids.ts";
-import { firstHeld, recoveredEvent as plainEvent } from "../../../node/recovered-event.ts";
+import {
+  firstHeld,
+  recoveredEvent as plainEvent,
+  type RecoveryReport,
+} from "../../../node/recovered-event.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
 import type { Emitted } from "../../../node/types.ts";
 import type { Detail } from "../../../events/event.ts";
@@ -20,14 +24,14 @@ import type { Replica } from "./replica.ts";
 
 export const hintsMax = 500;
 
-/** `lines`: one sentence for each thing that was read or done about damage. The host puts it into the node's lane. */
-export function recoveredEvent(replica: Replica, lines: readonly string[], ms: number, at: TimeMs): Emitted {
+/** The host puts it into the node's lane. */
+export function recoveredEvent(replica: Replica, report: RecoveryReport, at: TimeMs): Emitted {
   const hints = replica.allHints();
   const heldHints = hints
     .slice(0, hintsMax)
     .map(({ target, key, state }) => [target, ...heldRow(key, state)]);
   const more = hints.length > hintsMax && { moreHints: hints.length - hintsMax };
-  return plainEvent({ lines: [...lines], ms, ...heldDetail(replica), heldHints, ...more }, at);
+  return plainEvent({ ...report, ...heldDetail(replica), heldHints, ...more }, at);
 }
 
 /** The details that list the keys that a node holds now. */

@@ -54,7 +54,7 @@ export const storeAdapter = ({ gossip, replication }: Cluster, own: readonly Mod
     // With manual elections, a cluster begins with its first leader.
     (seesAllAlive(host, nodes) &&
       (replication?.raft?.elections !== "manual" || replicaOf(host).obstacles.length === 0)),
-  recovered: (host, lines, at) => recoveredEvent(replicaOf(host), lines, 0, at),
+  recovered: (host, report, at) => recoveredEvent(replicaOf(host), report, at),
   translate,
   ...(hasStoppedTimers(replication?.raft) && { ordinaryTimers }),
 });
