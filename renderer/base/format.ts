@@ -29,10 +29,13 @@ export function agoText(ms: number): string {
 
 const two = (value: number) => String(value).padStart(2, "0");
 
-/** "3:49": a moment of a session to the second, for lists. */
-export function minutesText(ms: number): string {
-  const seconds = Math.max(0, Math.floor(ms / 1000));
-  return `${Math.floor(seconds / 60)}:${two(seconds % 60)}`;
+/** "3:49": a moment of a session to the second, for lists. With one digit, "3:49.2". It is never rounded up. */
+export function minutesText(ms: number, digits = 0): string {
+  const scale = 10 ** digits;
+  const units = Math.max(0, Math.floor((ms * scale) / 1000));
+  const seconds = Math.floor(units / scale);
+  const decimals = digits === 0 ? "" : `.${String(units % scale).padStart(digits, "0")}`;
+  return `${Math.floor(seconds / 60)}:${two(seconds % 60)}${decimals}`;
 }
 
 /** The time of day at an event, to the millisecond. */

@@ -32,6 +32,9 @@ export interface Scene {
   readonly beyond: Beyond;
   /** All lanes from top to bottom, hidden ones included. */
   readonly order: readonly NodeId[];
+  readonly measure: Measure;
+  /** The moment from which the time axis counts. Null when there is no axis. */
+  readonly origin: TimeMs | null;
 }
 
 export interface Given {
@@ -60,6 +63,8 @@ export interface Given {
   readonly cursor: TimeMs | null;
   /** The moment that is looked at, unless that is the end of the session. */
   readonly until?: TimeMs | null;
+  /** See `Scene`. */
+  readonly origin?: TimeMs | null;
 }
 
 /** The type grows with the room that the picture has. In a lecture it is as large as the lanes allow. */
@@ -129,7 +134,7 @@ export function sceneOf(given: Given): Scene {
 }
 
 function laidOut(given: Given): Scene {
-  const { story, view, measure, annotations, cursor } = given;
+  const { story, view, measure, annotations, cursor, origin = null } = given;
   const order = arranged(story.order, annotations.lanes);
   const lanes = lanesOf(story, order, annotations.lanes);
   const room = fittingRoom(given, lanes);
@@ -147,7 +152,7 @@ function laidOut(given: Given): Scene {
     view.kind === "span" ? (asked ?? focus.selected[0] ?? story.markOf.get(marked))?.x : kept,
   );
   const picture = pictureOf(story, { ...frame, ...sight, notes: notesOf(given), cursor }, focus);
-  return { story, size, room, sight, picture, order, beyond: beyondOf(story, picture) };
+  return { story, size, room, sight, picture, order, measure, origin, beyond: beyondOf(story, picture) };
 }
 
 function lanesOf(story: Story, order: readonly NodeId[], lanes: Annotations["lanes"]): Lane[] {

@@ -23,6 +23,7 @@ import { importTypeSizeOf, sceneOf, typeSizeOf } from "./scene.ts";
 import { measureIn } from "./shapes.tsx";
 import { useShownStory } from "./shown-story.ts";
 import { StoryStage } from "./story-stage.tsx";
+import { originOf } from "./time-axis.ts";
 import { useStory } from "./use-story.ts";
 
 /** The size of small print, as a share of the usual one. */
@@ -106,6 +107,8 @@ export function StoryDiagram(level: LevelProps) {
   // Among busy clients, the type would change with each request.
   const mayShrink = !useLab(({ eventLog }) => hasBusyClients(eventLog)) && !isLecture && !isByHand;
   const measure = useMemo(() => measureIn(tokens), [tokens]);
+  const eventLog = useLab((state) => state.eventLog);
+  const origin = useMemo(() => originOf(eventLog, story), [eventLog, story]);
 
   const scene = useMemo(() => {
     if (box === null || box.width < 50 || box.height < 30) return null;
@@ -135,6 +138,7 @@ export function StoryDiagram(level: LevelProps) {
       decision,
       cursor,
       until,
+      origin,
       isOrdered,
       isComplete,
     });
@@ -152,6 +156,7 @@ export function StoryDiagram(level: LevelProps) {
     hasCones,
     cursor,
     until,
+    origin,
     isOrdered,
     isLecture,
     isComplete,

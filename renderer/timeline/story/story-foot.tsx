@@ -1,13 +1,22 @@
-/** The line under a story. It tells what is out of sight, and a click brings that into sight. */
-import { type RefObject, useEffect, useState } from "react";
+/** The line under a story. It has the time axis, and tells what is out of sight. A click brings that into sight. */
+import { type RefObject, useEffect, useMemo, useState } from "react";
 import { reachesBelow } from "../../../shared/pictures/story/picture/beyond.ts";
 import { plural } from "../../../shared/text/phrases.ts";
 import { move, type Stage } from "./controls.ts";
 import { footHeight, idleSentence, type Scene } from "./scene.ts";
+import { Shapes } from "./shapes.tsx";
 import styles from "./story.module.css";
+import { timeAxisOf } from "./time-axis.ts";
 
 /** A click scrolls by this share of what is in sight. */
 const pageShare = 0.7;
+/** In multiples of the font size, as in the style sheet: the margin at both ends, and the gap between two signs. */
+const spacing = 1.5;
+
+interface Sign {
+  readonly text: string;
+  readonly run: () => void;
+}
 
 function useScrollTop(element: RefObject<HTMLElement | null>): number {
   const [top, setTop] = useState(0);
@@ -35,25 +44,48 @@ export function StoryFoot({ scene, stage, element }: FootProps) {
   const pan = (way: number) => move(stage, { by: way * room.width * pageShare });
   const scroll = (way: number) => element.current!.scrollBy(0, way * height * pageShare);
   const unfold = () => move(stage, { factor: 2, pivot: folded[0]!.anchor[0] - plot.left });
+  const earlier =
+    beyond.earlier === null ? null : { text: `← ${beyond.earlier} earlier`, run: () => pan(-1) };
+  const idle = picture.idle.length > 0 ? idleSentence(scene) : undefined;
+  const others = [
+    folded.length > 0 && { text: `Zoom in for ${plural(folded.length, "more label")}`, run: unfold },
+    top > 0 && { text: "↑ more above", run: () => scroll(-1) },
+    reachesBelow(picture, top + height) && {
+      text: `↓ ${below === 0 ? "more" : plural(below, "lane")} below`,
+      run: () => scroll(1),
+    },
+    beyond.later !== null && { text: `${beyond.later} later →`, run: () => pan(1) },
+  ];
+  // The times take the room that the signs leave.
+  const from = roomFor(scene, [earlier?.text, idle]);
+  const to =
+    size.width -
+    roomFor(
+      scene,
+      others.map((sign) => (sign === false ? undefined : sign.text)),
+    );
+  const axis = useMemo(() => [timeAxisOf(scene, from, to)], [scene, from, to]);
   return (
     <div className={styles["foot"]} style={{ fontSize: size.em, height: footHeight * size.em }}>
-      {beyond.earlier !== null && <Sign onClick={() => pan(-1)} text={`← ${beyond.earlier} earlier`} />}
-      <span>{picture.idle.length > 0 && idleSentence(scene)}</span>
-      {folded.length > 0 && (
-        <Sign onClick={unfold} text={`Zoom in for ${plural(folded.length, "more label")}`} />
-      )}
-      {top > 0 && <Sign onClick={() => scroll(-1)} text="↑ more above" />}
-      {reachesBelow(picture, top + height) && (
-        <Sign onClick={() => scroll(1)} text={`↓ ${below === 0 ? "more" : plural(below, "lane")} below`} />
-      )}
-      {beyond.later !== null && <Sign onClick={() => pan(1)} text={`${beyond.later} later →`} />}
+      <svg aria-hidden="true">
+        <Shapes layers={axis} />
+      </svg>
+      {earlier !== null && <SignButton {...earlier} />}
+      <span>{idle}</span>
+      {others.map((sign, place) => sign !== false && <SignButton key={place} {...sign} />)}
     </div>
   );
 }
 
-function Sign({ text, onClick }: { readonly text: string; readonly onClick: () => void }) {
+/** The pixels that these texts take at one end of the line. */
+const roomFor = ({ measure, size: { em } }: Scene, texts: readonly (string | undefined)[]): number =>
+  texts
+    .filter((text) => text !== undefined)
+    .reduce((sum, text) => sum + measure(text, { size: em, weight: 400 }) + spacing * em, em);
+
+function SignButton({ text, run }: Sign) {
   return (
-    <button type="button" onClick={onClick}>
+    <button type="button" onClick={run}>
       {text}
     </button>
   );

@@ -19,7 +19,7 @@ const gaps = {
   pause: 0.6,
 };
 /** A longer wait gets more room, so that it is seen as one. */
-const pauseMs = 1_500;
+export const pauseMs = 1_500;
 
 /** What a new column must keep its distance from. */
 export interface Neighbours {

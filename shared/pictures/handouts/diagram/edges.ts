@@ -7,13 +7,13 @@
 import { priorities } from "../../story/picture/priorities.ts";
 import type { TimeMs } from "../../../ids.ts";
 import { nodesLabel } from "../../../trace/faults/labels.ts";
-import { isRequest } from "../../../trace/clients/requests.ts";
 import { heightOf, paragraph, textAt } from "../../drawing/text.ts";
 import { radiusOf } from "../../story/picture/draw-marks.ts";
 import { dashOf, drawHead, drawLine, labelFor } from "../../story/picture/draw-messages.ts";
 import { beside, either, level, type Places } from "../../story/picture/labels.ts";
 import { type Box, distanceToBox, type Point, type Shape, towards } from "../../drawing/shapes.ts";
 import type { Sheet } from "../../story/picture/sheet.ts";
+import { fittingLabels, tickColumns } from "../../story/picture/ticks.ts";
 import type { Arrow, Mark } from "../../story/types.ts";
 import { nameLines, namesLeft, type Paper } from "./layout.ts";
 import { em, fonts } from "./sizes.ts";
@@ -150,17 +150,12 @@ export const timesHeight = em * 1.6;
 /** The times of the strip's beginning, of its requests and faults, and of its end, as far as there is room. */
 export function drawTimes(sheet: Sheet, { columns }: Strip, timeText: (at: TimeMs) => string): Shape[] {
   const { story, plot, frame, thin } = sheet;
-  const steps = new Set(story.marks.filter(({ lead }) => !isRequest(lead)).map(({ x }) => x));
-  const wanted = [...columns.slice(0, 1), ...columns.slice(-1), ...columns.filter(({ x }) => !steps.has(x))];
-  const taken: { readonly left: number; readonly right: number; readonly text: string }[] = [];
-  return wanted.flatMap(({ x, at }): Shape[] => {
-    const [text, middle] = [timeText(at), sheet.px(x)];
-    const half = frame.measure(text, fonts.quiet) / 2;
-    const [left, right] = [middle - half, middle + half];
-    if (taken.some((other) => other.text === text || (left < other.right + em && other.left < right + em)))
-      return [];
-    taken.push({ left, right, text });
-    const points = [0, em * 0.3].map((down): Point => [middle, plot.bottom + down]);
+  const wanted = tickColumns(story, columns).map(({ x, at }) => {
+    const text = timeText(at);
+    return { text, x: sheet.px(x), width: frame.measure(text, fonts.quiet), margin: em };
+  });
+  return fittingLabels(wanted).flatMap(({ text, x, left }): Shape[] => {
+    const points = [0, em * 0.3].map((down): Point => [x, plot.bottom + down]);
     return [
       { kind: "path", points, stroke: "text-3", width: thin * 0.7 },
       textAt([left, plot.bottom + em], { text, font: fonts.quiet, fill: "text-3" }),
