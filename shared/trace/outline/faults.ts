@@ -80,8 +80,6 @@ export class Faults {
   readonly #partition: Cell<string>;
   /** By row: the names of its faults that no act has ended yet. */
   readonly #lasting: Table<string, readonly string[]>;
-  /** By row: when those faults began. */
-  readonly #begun: Table<string, TimeMs>;
   /** By row: the time up to which its span grows. */
   readonly #growing: Table<string, TimeMs>;
   /** The first nodes of the cluster, until they are added. */
@@ -110,7 +108,6 @@ export class Faults {
     this.#latest = journal.cell<Listed | null>(null);
     this.#partition = journal.cell("");
     this.#lasting = journal.table();
-    this.#begun = journal.table();
     this.#active = journal.table();
     this.#growing = journal.table();
     this.#founders = journal.table();
@@ -127,7 +124,7 @@ export class Faults {
   since(node: string): TimeMs | undefined {
     const concerns = (name: string) => name === "partition" || name.split(/[ >]/).includes(node);
     const times = [...this.#lasting.all].flatMap(([id, names]) =>
-      names.some(concerns) ? this.#begun.get(id)! : [],
+      names.some(concerns) ? (this.#active.get(id)?.from ?? []) : [],
     );
     return times.length === 0 ? undefined : Math.max(...times);
   }
@@ -156,8 +153,11 @@ export class Faults {
     if (isLab(event, "node-added") && this.#founders.delete(node)) return;
     if (isLab(event, "connected") || isProcessStart(event)) return this.#started(event, node);
     if (isExit(event)) {
-      const ended = exitOf(event)!.status === "killed" ? [`disk ${node}`, `tear ${node}`] : [`disk ${node}`];
-      for (const id of this.#end(ended, event.at)) this.#closeWithNode(id, event.at);
+      for (const id of this.#end([`disk ${node}`], event.at)) this.#closeWithNode(id, event.at);
+      // A kill uses a tear up. As a command, the tear lasts until the disk is healed.
+      if (exitOf(event)!.status === "killed")
+        for (const [id, names] of this.#lasting.all)
+          if (names.includes(`tear ${node}`)) this.#closeWithNode(id, event.at);
     }
     if ((isExit(event) || isLab(event, "disconnected")) && this.#isForeseen(event, node)) return;
     if (isLab(event, "heal") && !this.#isHealing(event)) return;
@@ -211,7 +211,6 @@ export class Faults {
     const events = isDowntime ? [] : listed.events.map((each) => each.id);
     this.#active.set(id, { events, from: listed.events[0]!.at, isUntimed: act.isUntimed === true });
     this.#lasting.set(id, [...(this.#lasting.get(id) ?? []), act.begins]);
-    this.#begun.set(id, listed.events[0]!.at);
     // Links that are set before any node runs are the network of a scenario.
     if (this.#lives.all.size > 0 || !isLab(event, "link"))
       this.#impacts.begin(id, listed.events[0]!, this.#rows.titleOf(id) ?? act.title);
@@ -240,7 +239,7 @@ export class Faults {
       .find(
         (id) => this.#active.get(id)?.isUntimed === true && this.#lasting.get(id)?.includes(`down ${node}`),
       );
-    const from = this.#begun.get(order) ?? event.at;
+    const from = this.#active.get(order)?.from ?? event.at;
     const isPartOfStop = order !== undefined && this.#followsExit(event, node);
     const id = this.#addAfterKill(event, isPartOfStop ? { ...act, isChosen: false } : act, node);
     this.#rows.change(id, (row) => reaching(row, from));
@@ -361,7 +360,6 @@ export class Faults {
       if (left.length > 0) this.#lasting.set(id, left);
       else {
         this.#lasting.delete(id);
-        this.#begun.delete(id);
         this.#impacts.endCommanded(id, at);
         rows.push(id);
       }

@@ -4,6 +4,7 @@ import type { RecordedEvent } from "../../events/event.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import { type FaultPeriod, type Phases, phasesOf, isOverAtOnce } from "../impact/phases.ts";
 import type { ChartFault } from "../impact/sums.ts";
+import { actOf } from "./acts.ts";
 import type { Facts } from "./facts.ts";
 import type { Journal, Table } from "./journal.ts";
 import { areSame, type Rows } from "./rows.ts";
@@ -54,7 +55,9 @@ export class Impacts {
     for (const periods of [this.#periods, this.#commanded]) {
       if (periods.all.size >= periodsMax)
         periods.deleteIf((period, each) => period.to < Infinity && !this.#rows.has(each));
-      periods.set(id, { title, sides, from: act.at, to });
+      // A kill after a tear is a power cut, but its command is still a kill.
+      const name = periods === this.#commanded && isLab(act, "kill") ? actOf(act)!.title : title;
+      periods.set(id, { title: name, sides, from: act.at, to });
     }
   }
 

@@ -109,16 +109,30 @@ it("begins another downtime when a spawned server ends before it is ready", () =
   expect(lines()).toEqual(["A killed for 2 s", "A restarted", "A crashed for 3 s", "A restarted"]);
 });
 
-it("ends a tear with the kill that it turns into a power cut", () => {
-  const { trace, at, rows } = session();
+it("ends a tear with the kill that it turns into a power cut, but not in the JSON field `faults`", () => {
+  const { trace, at, rows, served } = session();
   at(1).lab("step", { number: 1 });
   at(1).lab("disk", { node: "A", tear: true });
+  served(2, "B");
   at(3).lab("kill", { node: "A" });
   at(3).lab("exited", { node: "A", code: null, signal: "SIGKILL" });
   at(4).lab("restart", { node: "A" });
   at(5).lab("node-started", { node: "A", life: 2 });
+  served(6, "B");
+  at(7).lab("disk", { node: "A", heal: true });
+  served(8, "B");
   expect(rows()[0]!.outcome).toBe("until the node went down");
-  expect(runFigures(trace.events).intervals.map(({ durationMs }) => durationMs)).toEqual([2_000, 2_000]);
+  const tear = rows()[0]!.title;
+  expect(runFigures(trace.events)).toMatchObject({
+    faults: [
+      { title: tear, alongside: ["A killed"], during: { requests: 2 } },
+      { title: "A killed", alongside: [tear] },
+    ],
+    intervals: [
+      { title: tear, durationMs: 2_000, during: { requests: 1 } },
+      { title: "A lost its power", durationMs: 2_000 },
+    ],
+  });
 });
 
 it("counts no idle time as a time without success", () => {
