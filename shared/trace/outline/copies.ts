@@ -119,7 +119,7 @@ export class Copies implements Watcher {
   constructor(parts: Parts, isCarrier: (end: RecordedEvent) => boolean) {
     const { journal } = (this.#parts = parts);
     this.#sight = new Sight(journal);
-    this.#flights = new Flights(journal, parts.hand, isCarrier);
+    this.#flights = new Flights(parts, isCarrier);
     this.#keys = journal.table();
     this.#doubted = journal.table();
     this.#births = journal.table();

@@ -3,7 +3,9 @@ import type { TimeMs } from "../../ids.ts";
 import { texts } from "../../events/detail.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { detailOf, fieldOf } from "../../events/typed.ts";
-import { count, type Journal, type Table } from "./journal.ts";
+import { count, type Table } from "./journal.ts";
+import type { Parts } from "./kind.ts";
+import type { FaultStream } from "./fault-stream.ts";
 import type { HandMode } from "./hand-mode.ts";
 import { isExit } from "../faults/processes.ts";
 
@@ -16,15 +18,14 @@ export class Flights {
   /** By message: how many duplicates of it wait besides. */
   readonly #duplicates: Table<string, number>;
   readonly #sends: Table<string, RecordedEvent>;
-  /** For each node that was paused: when it went on. */
-  readonly #resumed: Table<string, TimeMs>;
+  readonly #stream: FaultStream;
 
-  constructor(journal: Journal, hand: HandMode, isCarrier: (end: RecordedEvent) => boolean) {
+  constructor({ journal, hand, stream }: Parts, isCarrier: (end: RecordedEvent) => boolean) {
     this.#isCarrier = isCarrier;
     this.#hand = hand;
     this.#duplicates = journal.table();
     this.#sends = journal.table();
-    this.#resumed = journal.table();
+    this.#stream = stream;
   }
 
   /** Returns true when the event ends a flight. */
@@ -45,22 +46,24 @@ export class Flights {
   }
 
   #takeAct(act: RecordedEvent): boolean {
-    const [{ name, at }, node = ""] = [act, fieldOf(act, "node")];
     const { choice, messageId = "" } = detailOf(act, "hand-choice");
     if (choice === "drop") return this.#endCopy(messageId);
     if (choice === "duplicate") count(this.#duplicates, messageId);
-    if (name === "pause" || name === "resume") this.#resumed.set(node, name === "pause" ? Infinity : at);
-    if (!isExit(act) && name !== "wipe") return false;
-    this.#resumed.delete(node);
+    if (!isExit(act) && act.name !== "wipe") return false;
     // By hand, a message may wait for the next life of its receiver.
-    if (!this.#hand.isOn) this.#sends.deleteIf(({ peer }) => peer === node);
+    if (!this.#hand.isOn) this.#sends.deleteIf(({ peer }) => peer === fieldOf(act, "node"));
     return true;
   }
 
   pass(now: TimeMs): void {
-    this.#sends.deleteIf(
-      ({ at, peer }) => this.#hand.ageMs(Math.max(at, this.#resumed.get(peer) ?? 0), now) > flightMsMax,
-    );
+    const isOld = (at: TimeMs) => this.#hand.ageMs(at, now) > flightMsMax;
+    this.#sends.deleteIf(({ at, peer }) => {
+      if (!isOld(at)) return false;
+      const pause = this.#stream.model.intervals.findLast(
+        (each) => each.kind === "paused" && each.node === peer,
+      );
+      return pause === undefined || (pause.to !== null && isOld(pause.to));
+    });
     this.#duplicates.deleteIf((_, message) => !this.#sends.all.has(message));
   }
 

@@ -13,21 +13,19 @@ import { shortened, valueLabel } from "../../../pictures/story/labels.ts";
 import type { ValueTone } from "../../../pictures/story/tones.ts";
 import type { Value } from "../../../pictures/story/types.ts";
 import type { Change, Values } from "../../../pictures/story/values.ts";
-import { exitOf, isExit } from "../../../trace/faults/processes.ts";
+import { lifetimesOf } from "../../../trace/faults/intervals.ts";
 
 /** Blue is a leader, and red one that still leads after another has begun to. */
 const tones = ["value-2", "value-1", "value-4", "value-5"] as const;
-
-const still = "still ";
 
 function roleChanges(
   eventLog: EventLog,
   { until, labelTones, leftOut, isRoomy, turnsAtMarks }: Chosen,
 ): Map<NodeId, Change[]> {
-  const valueOf = (id: string, tone: ValueTone): Value => ({
+  const valueOf = (id: string, tone: ValueTone, isRivalled = false): Value => ({
     id,
     // Where there is room, the band says that a role is only what its node believes.
-    text: `${isRoomy === true && id.startsWith(still) ? "thinks it is " : ""}${shortened(id, 32)}`,
+    text: `${isRoomy === true && isRivalled ? "thinks it is " : ""}${shortened(id, 32)}`,
     tone: labelTones?.get(id) ?? tone,
   });
   const changes = roleSpans(eventLog).flatMap(({ node, role, isLeader, event, rival }): Change[] =>
@@ -36,12 +34,13 @@ function roleChanges(
       // Nothing happens at a node when its rival begins to lead.
       ...(rival === null || turnsAtMarks === true
         ? []
-        : [{ event: { ...rival, node }, values: [valueOf(still + role, "danger")] }]),
+        : [{ event: { ...rival, node }, values: [valueOf(`still ${role}`, "danger", true)] }]),
     ].map((change) => (leftOut?.has(event.id) === true ? { ...change, values: [] } : change)),
   );
+  const lifetimes = lifetimesOf(eventLog);
   const ends = [
     ...samplesIn(eventLog).filter((sample) => roleOf(sample) === null),
-    ...eventLog.lab.filter(isExit).map((act) => ({ ...act, node: exitOf(act)!.node })),
+    ...eventLog.lanes.flatMap((node) => lifetimes.exitsOf(node).map((exit) => ({ ...exit, node }))),
   ];
   const all = [...changes, ...ends.map((event) => ({ event, values: [] }))]
     .filter(({ event }) => event.at <= (until ?? Infinity))
