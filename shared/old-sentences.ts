@@ -51,3 +51,6 @@ export function isOldRequestOfType(text: string, type: string): boolean {
 
 /** The `isUnnamed` of the event "answer-lost". */
 export const isOldUnnamedRequest = (request: string): boolean => request === "a request";
+
+/** The `headline` of the event "misbehaved" about a crash. */
+export const oldCrashHeadline = (text: string): string => text.split(/(?<=\.) /u)[0]!;

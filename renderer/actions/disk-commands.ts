@@ -74,8 +74,8 @@ interface DiskAction {
 function diskActions(node: string): readonly DiskAction[] {
   const gesture = (each: DiskGesture, group: DiskAction["group"] = "fault"): DiskAction => ({
     id: `disk.${each.name}`,
-    label: each === powerCut ? `${each.label}…` : each.label,
-    title: each.label.replace("its", `${node}’s`),
+    label: each.label("its") + (each === powerCut ? "…" : ""),
+    title: each.label(`${node}’s`),
     keywords: `disk storage ${each.keywords}`,
     needsProcess: true,
     isHarmless: each.fault.kind === "heal",

@@ -11,7 +11,8 @@ import {
 export interface DiskGesture {
   /** The last part of the command's id. */
   readonly name: string;
-  readonly label: string;
+  /** `whose` is "its" or "node-1’s". */
+  readonly label: (whose: string) => string;
   /** More words by which the palette finds the command. */
   readonly keywords: string;
   readonly fault: LiveDiskFault;
@@ -28,30 +29,40 @@ const fail = (operation: "write" | "sync" | "rename", lasts: "once" | "always"):
 export const diskGestures: readonly DiskGesture[] = [
   {
     name: "fail-sync",
-    label: "Fail its next flush",
+    label: (whose) => `Fail ${whose} next flush`,
     keywords: "fsync error once",
     fault: fail("sync", "once"),
   },
   {
     name: "fail-writes",
-    label: "Fail all its writes",
+    label: (whose) => `Fail all ${whose} writes`,
     keywords: "io error eio",
     fault: fail("write", "always"),
   },
-  { name: "full", label: "Fill its disk up", keywords: "full space enospc", fault: { kind: "full" } },
-  { name: "slow", label: "Slow its disk by 200 ms", keywords: "latency", fault: { kind: "slow", ms: 200 } },
+  {
+    name: "full",
+    label: (whose) => `Fill ${whose} disk up`,
+    keywords: "full space enospc",
+    fault: { kind: "full" },
+  },
+  {
+    name: "slow",
+    label: (whose) => `Slow ${whose} disk by 200 ms`,
+    keywords: "latency",
+    fault: { kind: "slow", ms: 200 },
+  },
 ];
 
 export const powerCut: DiskGesture = {
   name: "power-cut",
-  label: "Cut its power",
+  label: (whose) => `Cut ${whose} power`,
   keywords: "power off crash unflushed",
   fault: { kind: "power-cut" },
 };
 
 export const healDisk: DiskGesture = {
   name: "heal",
-  label: "Heal its disk",
+  label: (whose) => `Heal ${whose} disk`,
   keywords: "mend end faults",
   fault: { kind: "heal" },
 };

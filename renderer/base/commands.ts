@@ -49,6 +49,10 @@ export interface WindowCommand extends Needing {
   readonly id: string;
   /** The title. It may depend on the state ("Pause node-2" or "Resume node-2"). */
   readonly title: string | ((state: LabStore) => string);
+  /** For one of several alternatives, such as "Theme: dark": a menu's name for it where the topic is clear, "Dark". */
+  readonly choice?: string;
+  /** What those alternatives have in common, where a submenu is named after it: "Save the ring". */
+  readonly topic?: string;
   /** One of `groups`, or the title of a kind's place. */
   readonly group: string;
   readonly keys?: readonly KeyText[];
@@ -152,6 +156,12 @@ export function commandItem(id: string, state: LabStore, icon?: LucideIcon, labe
     run: () => void runCommand(id),
   };
 }
+
+/** The words of a command that is one of several alternatives. */
+export const oneOfSeveral = (topic: string, choice: string): { title: string; choice: string } => ({
+  title: `${topic}: ${choice}`,
+  choice,
+});
 
 const rank = ({ place }: WindowCommand) => (place === undefined ? 1 : 0);
 

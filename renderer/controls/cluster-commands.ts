@@ -1,7 +1,7 @@
 /** The commands on the cluster as a whole: a new one, its load and its pace. */
 import { paces } from "../../shared/contract/state.ts";
 import { isByHand } from "../actions/waiting.ts";
-import type { WindowCommand } from "../base/commands.ts";
+import { oneOfSeveral, type WindowCommand } from "../base/commands.ts";
 import { mayWrite, refusalOf } from "../base/joined.ts";
 import { type LabStore, labStore } from "../base/store.ts";
 import { loadRates, paceTitles } from "./speeds.ts";
@@ -92,7 +92,7 @@ export const clusterCommands: readonly WindowCommand[] = [
   })),
   ...loadRates.map((rate): WindowCommand => ({
     id: `load.rate.${rate}`,
-    title: `Load: ${rate} operation${rate === 1 ? "" : "s"} a second`,
+    ...oneOfSeveral("Load", `${rate} operation${rate === 1 ? "" : "s"} a second`),
     group: "Cluster",
     keywords: "traffic rate",
     needs: ["load"],

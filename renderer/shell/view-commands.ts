@@ -1,6 +1,6 @@
 /** The commands that choose what the window shows, and how. */
 import { defaultCluster } from "../../shared/trace/cluster.ts";
-import { runCommand, type WindowCommand } from "../base/commands.ts";
+import { oneOfSeveral, runCommand, type WindowCommand } from "../base/commands.ts";
 import { isKindPlace, placesWith } from "../base/places.ts";
 import { details, themes } from "../base/prefs.ts";
 import { type LabStore, showsMembership } from "../base/store.ts";
@@ -149,7 +149,7 @@ export const viewCommands: readonly WindowCommand[] = [
   },
   ...([1, 2, 3] as const).map((axis): WindowCommand => ({
     id: `axis.${axis}`,
-    title: `Axis: ${axisTitles[axis].toLowerCase()}`,
+    ...oneOfSeveral("Axis", axisTitles[axis].toLowerCase()),
     group: "Timeline",
     keys: [String(axis)],
     checked: (state) => state.detail !== "story" && state.axis === axis,
@@ -161,7 +161,7 @@ export const viewCommands: readonly WindowCommand[] = [
   })),
   ...details.map((detail): WindowCommand => ({
     id: `detail.${detail}`,
-    title: `Detail: ${detail}`,
+    ...oneOfSeveral("Detail", detail),
     group: "Timeline",
     checked: (state) => state.detail === detail,
     run: (state) => state.setDetail(detail),
@@ -238,7 +238,7 @@ export const viewCommands: readonly WindowCommand[] = [
   })),
   ...themes.map((theme): WindowCommand => ({
     id: `theme.${theme}`,
-    title: `Theme: ${themeTitles[theme].toLowerCase()}`,
+    ...oneOfSeveral("Theme", themeTitles[theme].toLowerCase()),
     group: "View",
     keywords: "colours dark light projector",
     slides: "too",

@@ -6,7 +6,7 @@ import { formats, isInstalledFormat } from "../../shared/formats/export/formats.
 import { withClocks, withLane } from "../../shared/pictures/sketch/edit.ts";
 import { withNamedEnds } from "../../shared/pictures/sketch/rename.ts";
 import { clockKinds } from "../../shared/pictures/sketch/types.ts";
-import type { WindowCommand } from "../base/commands.ts";
+import { oneOfSeveral, type WindowCommand } from "../base/commands.ts";
 import { sheetFormats } from "../transfer/sheet-formats.ts";
 import { editor } from "./editor/editor.ts";
 import { startExercise, useExercise } from "./exercise/store.ts";
@@ -63,7 +63,7 @@ const files: readonly Declared[] = [
 const editing: readonly Declared[] = [
   ...clockKinds.map((kind) => ({
     id: `clocks.${kind}`,
-    title: `Clocks: ${clockTitles[kind]}`,
+    ...oneOfSeveral("Clocks", clockTitles[kind]),
     enabled: isEditing,
     checked: () => useParsed.getState().run.sketch.clocks === kind,
     run: () => editSketchText(withClocks(sketchText(), kind)),
@@ -138,7 +138,7 @@ const handingOut: readonly Declared[] = [
   ),
   ...sessionFormats.map((format): Declared => ({
     id: `export.${format}`,
-    title: `Export the sketch: ${formats[format].title}`,
+    ...oneOfSeveral("Export the sketch", formats[format].title),
     keywords: formats[format].extension,
     slides: "too",
     needsInstall: isInstalledFormat(format),

@@ -29,12 +29,17 @@ const exporting = (id: string, title: string, format: FormatName, isSlides = fal
   run: () => openTransferDialog({ kind: "export", format, isSlides }),
 });
 
+const exportingAs = (id: string, choice: string, format: FormatName, isSlides = false): WindowCommand => ({
+  ...exporting(id, `Export: ${choice}…`, format, isSlides),
+  choice: `${choice}…`,
+});
+
 export const transferCommands: readonly WindowCommand[] = [
   { ...exporting("export", "Export…", "html"), keys: ["Ctrl+E"] },
   ...(["pages", "slides"] as const).map((episodes) => ({
-    ...exporting(
+    ...exportingAs(
       `export.episodes.${episodes}`,
-      `Export: Episodes as ${episodes === "pages" ? "PDF" : "slides"}…`,
+      `Episodes as ${episodes === "pages" ? "PDF" : "slides"}`,
       "pdf",
     ),
     keywords: "download share handout report outline summary session pdf",
@@ -44,13 +49,13 @@ export const transferCommands: readonly WindowCommand[] = [
   ...exportFormatNames
     .filter((format) => format !== "scenario")
     .map((format) => ({
-      ...exporting(`export.${format}`, `Export: ${allFormats[format].title}…`, format),
+      ...exportingAs(`export.${format}`, allFormats[format].title, format),
       needsInstall: isInstalledFormat(format),
     })),
   ...pictureFormatNames.flatMap((format) => [
-    exporting(`export.diagram.${format}`, `Export: ${allFormats[format].title}…`, format),
+    exportingAs(`export.diagram.${format}`, allFormats[format].title, format),
     {
-      ...exporting(`export.${format}`, `Export: ${slideFormats[format].title}…`, format, true),
+      ...exportingAs(`export.${format}`, slideFormats[format].title, format, true),
       enabled: (state: LabStore) => isSessionInFront(state) && hasRecordedSlides(),
     },
   ]),

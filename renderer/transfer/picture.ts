@@ -82,6 +82,7 @@ export const pictureCommands = ({ id, named, sheet, ...conditions }: Picture): W
     ...conditions,
     id: ["picture", id, format].filter(Boolean).join("."),
     title: `Save ${named} as ${sheetFormats[format].title}`,
+    topic: `Save ${named}`,
     group: "Session",
     keywords: "export picture image screenshot figure",
     needsLab: format === "pdf",

@@ -10,7 +10,7 @@ import {
 } from "lucide-react";
 import { pictureFormatNames } from "../../shared/contract/transfer.ts";
 import { slideFormats } from "../../shared/formats/export/formats.ts";
-import { commandItem as item } from "../base/commands.ts";
+import { commandItem as item, findCommand } from "../base/commands.ts";
 import { type LabStore, labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
@@ -26,10 +26,11 @@ function picturesOf(state: LabStore): MenuEntry[] {
     document.querySelectorAll<HTMLElement>("[data-picture]"),
     ({ dataset }) => dataset["picture"]!,
   );
-  const submenus = [...new Set(views)].map((id) => {
-    const entries = itemsOf(`picture.${id}`);
-    return { label: entries[0]!.label.replace(/ as \w+$/, ""), icon: FileImage, entries };
-  });
+  const submenus = [...new Set(views)].map((id) => ({
+    label: findCommand(`picture.${id}.png`)?.topic ?? id,
+    icon: FileImage,
+    entries: itemsOf(`picture.${id}`),
+  }));
   return [...itemsOf("picture"), ...submenus];
 }
 

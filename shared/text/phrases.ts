@@ -34,3 +34,6 @@ export function ordinal(place: number): string {
   const isTeen = Math.floor(place / 10) % 10 === 1;
   return `${place}${(isTeen ? undefined : ["th", "st", "nd", "rd"][place % 10]) ?? "th"}`;
 }
+
+/** Opens the sentence about a node's error reply. A row that names the node already leaves it out. */
+export const errorReplyOpening = "The node answered with ";

@@ -72,18 +72,12 @@ function commandsAt(id: string, { commands }: Moment): readonly WindowCommand[] 
 const supportedAt = (id: string, moment: Moment): readonly WindowCommand[] =>
   commandsAt(id, moment).filter((command) => isSupported(command, moment.state));
 
-/** One of several, such as "Theme: dark", stands in a submenu that names the topic. There it is "Dark". */
-function withoutTopic(title: string): string {
-  const rest = title.replace(/^[\w ]+: /, "");
-  return capitalised(rest);
-}
-
 function entriesAt(spot: Spot, moment: Moment): readonly MenuBarEntry[] {
   if (spot === "-") return ["separator"];
   if (typeof spot === "string")
     return supportedAt(spot, moment).map((each) => {
       const title = titleOf(each, moment.state);
-      return itemOf(each, moment, spot.endsWith("*") ? withoutTopic(title) : title);
+      return itemOf(each, moment, spot.endsWith("*") ? capitalised(each.choice ?? title) : title);
     });
   if ("id" in spot) return supportedAt(spot.id, moment).map((each) => itemOf(each, moment, spot.label));
   const entries = spot.spots.flatMap((inner) => entriesAt(inner, moment));

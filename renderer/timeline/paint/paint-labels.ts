@@ -265,10 +265,13 @@ const countLabel = (picture: Picture, mark: Dot): Label =>
 function nameLabel(picture: Picture, mark: Dot, event: RecordedEvent): Label {
   const { ctx, tokens } = picture;
   // The events of unique numbers stand close together, and the number alone is clear enough.
+  const { id } = detailOf(event, "minted");
   const said =
     mark.isChain === true && !isWritten(event)
       ? event.name
-      : shortName(event, picture.eventLog).replace(/^minted /, "");
+      : id !== undefined && !isWritten(event)
+        ? shortened(id)
+        : shortName(event, picture.eventLog);
   const failure = failureOf(event);
   const name = failure === null ? said : `${said}, ${shortened(describeFailure(failure), writtenMax)}`;
   ctx.font = `550 ${smallOf(picture)}px ${tokens.font}`;

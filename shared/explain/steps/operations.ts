@@ -12,7 +12,7 @@ import { detailOf } from "../../events/typed.ts";
 import { contains, type Focus } from "./focus.ts";
 import type { Candidate, Topic, TracedOperation } from "./source.ts";
 import { describeValue } from "./words.ts";
-import { counted } from "../../text/phrases.ts";
+import { errorReplyOpening, counted } from "../../text/phrases.ts";
 
 /** Leaves out an operation without events: its node did not run. */
 export function traceOperations(eventLog: EventLog, operations: History): TracedOperation[] {
@@ -55,7 +55,7 @@ export function describeAnswer(
 ): Pick<Candidate, "answer" | "details"> {
   const { f, input, output, outcome, error, reason } = operation;
   if (outcome !== "ok") {
-    const why = reason?.replace(/^The node answered with |\.$/g, "") ?? error;
+    const why = reason?.replace(errorReplyOpening, "").replace(/\.$/, "") ?? error;
     return { answer: (outcome === "fail" ? "failed" : "unknown outcome") + (why ? `: ${why}` : "") };
   }
   if (hasSteps(operation)) return { answer: formatSteps(output, inFull, true) };

@@ -1,4 +1,5 @@
 /** The errors of Maelstrom's protocol: their codes and names, and whether the request may still have had an effect. */
+import { errorReplyOpening } from "../../text/phrases.ts";
 import { inShort } from "../../checks/value.ts";
 import type { Body, Failure } from "./types.ts";
 
@@ -51,6 +52,6 @@ export function failureOf(body: Body): Failure {
     ok: false,
     definite: name !== undefined && protocolErrors[name].definite,
     code: name ?? "unknown-error",
-    message: `The node answered with ${describeErrorReply(body)}.`,
+    message: `${errorReplyOpening}${describeErrorReply(body)}.`,
   };
 }

@@ -41,9 +41,17 @@ export function barsOf(
     const bar = { ...client, request, asked, from: asked.x, value: asked.value, quorum: null };
     if (unanswered.has(request)) {
       const end = faults.find(({ event }) => event === unanswered.get(request)!.id) ?? endOf(asked);
-      const text = `${label}: ${(end?.from ?? Infinity) < asked.x ? "too late" : "no answer"}`;
+      const result = (end?.from ?? Infinity) < asked.x ? "too late" : "no answer";
+      const text = `${label}: ${result}`;
       return [
-        { ...bar, to: Math.max(asked.x, end?.from ?? asked.x), answered: null, outcome: "failed", text },
+        {
+          ...bar,
+          to: Math.max(asked.x, end?.from ?? asked.x),
+          answered: null,
+          outcome: "failed",
+          text,
+          result,
+        },
       ];
     }
     if (answer === undefined) {
@@ -52,8 +60,11 @@ export function barsOf(
       if (awaited !== undefined)
         return [{ ...bar, to: null, answered: null, outcome: "open", text: `${label}: ${awaited}`, awaited }];
       const isDown = end?.kind === "down";
-      const text = `${label}: ${end === undefined ? "under way" : isDown ? "no answer" : "answer not recorded"}`;
-      return [{ ...bar, to: end?.from ?? null, answered: null, outcome: isDown ? "failed" : "open", text }];
+      const result = end === undefined ? "under way" : isDown ? "no answer" : "answer not recorded";
+      const text = `${label}: ${result}`;
+      return [
+        { ...bar, to: end?.from ?? null, answered: null, outcome: isDown ? "failed" : "open", text, result },
+      ];
     }
     const { mark, reply } = answer;
     const [read, ...others] = readValues(reply, values.shorten) ?? [];
@@ -65,6 +76,7 @@ export function barsOf(
         answered: mark,
         outcome: fieldOf(reply, "ok") === true ? "ok" : "failed",
         text: `${label}: ${style.outcome(reply, values.shorten)}`,
+        ...(style.briefOutcome && { result: style.briefOutcome(reply) }),
         quorum: quorumLabel(asked.lead, reply),
         value: asked.value ?? heldAt(values, reply).find(isRead) ?? known.findLast(isRead) ?? null,
       },

@@ -73,6 +73,8 @@ export interface StoryStyle {
   readonly clientOf?: (request: RecordedEvent) => string;
   /** What the client was told. */
   outcome(reply: RecordedEvent, shorten?: Shortener): string;
+  /** The same without remarks, for a narrow bar. */
+  readonly briefOutcome?: (reply: RecordedEvent) => string;
   /** True when a node may hand a request to another one, which then answers the client. */
   readonly answersAnywhere: boolean;
 

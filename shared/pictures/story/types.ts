@@ -140,6 +140,8 @@ export interface Bar extends Interval {
   readonly answered: Mark | null;
   readonly outcome: "ok" | "failed" | "open";
   readonly text: string;
+  /** What `text` says of the outcome, without any remark. Absent where there is nothing to shorten. */
+  readonly result?: string;
   /** How many replicas had answered when the client was, if that is known: "2 of 3 copies", or "committed". */
   readonly quorum: string | null;
   /** In delivery by hand, what an open request needs: "waits, 1 of W = 2 copies". */

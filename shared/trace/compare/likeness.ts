@@ -73,6 +73,7 @@ const onlyInLab = new Map([
   ["workload-failed", ["result", "checker"]],
   ["error", ["mistake"]],
   ["raft-request", ["type"]],
+  ["misbehaved", ["headline"]],
   ["answer-lost", ["isUnnamed"]],
   ["handover", ["heldBefore"]],
   ["held", ["needs", "deliveredBefore"]],

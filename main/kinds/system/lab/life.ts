@@ -18,7 +18,7 @@ import type { Command, Exit } from "./command.ts";
 import type { Host, Hosted, Opened } from "./host.ts";
 import { type Listener, listenersOf } from "./listeners.ts";
 import { RoleSamples } from "./role-samples.ts";
-import { endedByItself, listensInPublic, neverStops, restarts } from "./sentences.ts";
+import { endedByItself, endHeadline, listensInPublic, neverStops, restarts } from "./sentences.ts";
 import { PortTaken, Start, StartFailure } from "./start.ts";
 
 const beatMs = 1_000;
@@ -226,7 +226,8 @@ export class Life implements NodeProcess, Hosted {
     const sentence = endedByItself(culprit, exit, hasServed, this.#start!.surroundingsOf(command));
     // A kill from outside leaves the node "killed", as it does for other kinds.
     const isError = exit.signal !== "SIGKILL" || !hasServed;
-    this.#fail("ended", sentence, exit, isError, this.#isCrash(exit) ? { crashed: command.name } : {});
+    const crash = { crashed: command.name, headline: escapeLine(endHeadline(culprit, exit, hasServed)) };
+    this.#fail("ended", sentence, exit, isError, this.#isCrash(exit) ? crash : {});
   }
 
   /** A cluster that never started, an included database and a signal from outside say nothing about the system under test. */
@@ -317,7 +318,7 @@ export class Life implements NodeProcess, Hosted {
     this.#fail("cannot-start", `${this.#node} cannot be started: ${reason}.`, killed);
   }
 
-  #fail(kind: string, text: string, ending: Ending, isError = true, fields: { crashed?: string } = {}): void {
+  #fail(kind: string, text: string, ending: Ending, isError = true, fields: object = {}): void {
     if (this.#hasEnded) return;
     const sentence = escapeLine(text);
     this.#host.misbehaviours.fail(this.#node, kind, sentence, fields);

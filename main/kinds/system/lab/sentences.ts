@@ -68,6 +68,10 @@ function adviceOn(culprit: Culprit, exit: Exit, { cwd, isNodeFolder, isNobody }:
   return `Check its command and its files in the system file. ${folder}`;
 }
 
+/** The first sentence about a process that has ended by itself. */
+export const endHeadline = (culprit: Culprit, exit: Exit, hasServed: boolean): string =>
+  `${subjectOf(culprit)} ${howOf(exit)}${hasServed ? "" : " before it was ready"}.`;
+
 export function endedByItself(
   culprit: Culprit,
   exit: Exit,
@@ -77,7 +81,7 @@ export function endedByItself(
   const foreground = "Use the server's flag or setting that keeps it in the foreground.";
   if (exit.code === 0 && exit.hasLeftProcesses)
     return `${subjectOf(culprit)} went to the background, and was ended. ${outputOf(culprit)} ${foreground}`;
-  const ended = `${subjectOf(culprit)} ${howOf(exit)}${hasServed ? "" : " before it was ready"}. ${outputOf(culprit)}`;
+  const ended = `${endHeadline(culprit, exit, hasServed)} ${outputOf(culprit)}`;
   if (hasServed && exit.signal !== "SIGKILL")
     return culprit.lines.length === 0 ? ended : `${ended} Look for the reason in its output.`;
   if (exit.code === 0) return `${ended} A server must keep running. ${foreground}`;

@@ -6,6 +6,8 @@ import type { ExpectationResult, RunRecord } from "../../../scenario/run.types.t
 import { quoted } from "../../../text/log.ts";
 import { duration } from "../../../text/time.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
+import { detailOf } from "../../../events/typed.ts";
+import { oldCrashHeadline } from "../../../old-sentences.ts";
 import { type FaultCase, faultsIn, startOf } from "../../../trace/faults/cases.ts";
 import { fatalIn } from "../../../trace/misbehaviour.ts";
 import { type ProofStep, resultFieldsOf } from "../../../trace/proof.ts";
@@ -17,8 +19,9 @@ const advice = 'If it relies on a supervisor, give its process "restart: true" i
 export function crashIn(record: RunRecord): ExpectationResult | null {
   const crash = record.events.find((event) => fatalIn(event) !== null);
   if (crash === undefined || !isCrash(crash)) return null;
+  const text = fatalIn(crash)!;
   // Hunts group failures by the headline, and one bug may throw several errors.
-  const [headline = "", ...output] = fatalIn(crash)!.split(/(?<=\.) /u);
+  const { headline = oldCrashHeadline(text) } = detailOf(crash, "misbehaved");
   const faults = faultsBefore(record, crash);
   const proof = prove(record.events, headline, (eventLog) => {
     const { error, stack } = lastWordsOf(eventLog, crash);
@@ -28,7 +31,7 @@ export function crashIn(record: RunRecord): ExpectationResult | null {
         ? [`Its last error is ${quoted(error)}.`]
         : stack.length > 0
           ? []
-          : [output.join(" ")];
+          : [text.slice(headline.length).trim()];
     const marks = faults.map(({ event, name }): ProofStep => ({
       event: event.id,
       role: "fault",

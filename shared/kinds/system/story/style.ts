@@ -7,7 +7,7 @@ import type { Mark } from "../../../pictures/story/types.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isReply } from "../../../trace/clients/requests.ts";
 import { roleSpans } from "../trace/roles.ts";
-import { operationText, outcomeText } from "../trace/words.ts";
+import { answerText, operationText, outcomeText } from "../trace/words.ts";
 import { systemMeaning, systemMessageWords, withHeld, withLoner } from "./meaning.ts";
 import { aboutPlot, systemPlot } from "./plot.ts";
 import { systemValues } from "./values.ts";
@@ -55,6 +55,7 @@ export const systemStyle: StoryStyle = {
   messageWords: systemMessageWords,
   clientOf: ({ node }) => `client at ${node}`,
   outcome: (reply) => shortened(outcomeText(reply), lettersMax),
+  briefOutcome: (reply) => shortened(answerText(reply), lettersMax),
   slideLabel({ lead, label, request }, _, hasBars, eventLog) {
     if (hasBars || request === null) return label;
     // Without bars, a reply says the whole operation.

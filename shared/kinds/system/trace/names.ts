@@ -94,9 +94,10 @@ export const systemEvents = {
   log: { process: text, text, note: optional(text), more: optional(number) },
   /**
    * `text` is a sentence that says what to do. Kinds include "bypass", "unknown-sender", "ended", "restarted" and
-   * "driver-hangs". `crashed`: the process that has ended, if that is a finding about the system under test.
+   * "driver-hangs". `crashed`: the process that has ended, if that is a finding about the system under test. `text`
+   * then begins with `headline`, which leaves out the process's output.
    */
-  misbehaved: { kind: text, text, isFatal: mark, crashed: optional(text) },
+  misbehaved: { kind: text, text, isFatal: mark, crashed: optional(text), headline: optional(text) },
   /**
    * From here on, the recording lacks something, until an event with the same `what` and `isOver`. "excerpt": the page
    * of a long run leaves out messages, operations and log lines.

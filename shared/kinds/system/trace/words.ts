@@ -20,7 +20,7 @@ export function requestText(event: RecordedEvent): string {
   return formatRequest({ f, key, input: value ?? undefined }, asLabel);
 }
 
-function answerText(reply: RecordedEvent): string {
+export function answerText(reply: RecordedEvent): string {
   const { op } = reply;
   const { ok, value = null, size, error, definite } = detailOf(reply, "reply");
   if (error === "timeout") return "timed out";

@@ -105,11 +105,12 @@ function nameRequest(
 }
 
 /** "put x = 5: timed out (via B)", and ever shorter forms of it. */
-function wordsOf({ text, outcome, asked }: Bar): string[] {
+function wordsOf({ text, result, outcome, asked }: Bar): string[] {
   const request = asked.label!;
   if (outcome === "open") return [text, `${request}…`];
-  const answer = text.slice(request.length).replace(/ \(via .*$/u, "");
-  return [text, request + answer, ...(outcome === "failed" ? [request.split(" ")[0]! + answer] : [])];
+  if (result === undefined) return [text, text];
+  const [verb] = request.split(" ");
+  return [text, `${request}: ${result}`, ...(outcome === "failed" ? [`${verb}: ${result}`] : [])];
 }
 
 /** The bar of a real server's client always has its words: in smaller type, in a shorter form, or beside it. */

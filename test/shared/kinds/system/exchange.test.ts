@@ -1,5 +1,8 @@
 import { expect, it } from "vitest";
 import { Exchanges, matcherOf } from "../../../../shared/kinds/system/exchange.ts";
+import type { Detail } from "../../../../shared/events/event.ts";
+import { lostRequestOf } from "../../../../shared/trace/faults/hits.ts";
+import { TraceBuilder } from "../../trace/events.ts";
 
 function connect(protocol?: "postgres" | "resp") {
   const exchanges = new Exchanges(protocol);
@@ -35,6 +38,20 @@ it("takes only what has changed something for good as a write", () => {
   expect(all.map((each) => `${each!.name} ${each!.effect}`).join(", ")).toBe(
     "INSERT write, INSERT none, SELECT none, SET write, GET none, POST /pay write, GET /seats none",
   );
+});
+
+it("marks a request that it cannot read as unnamed", () => {
+  expect(connect()("\u0001\u0002", "\u0003")).toMatchObject({ isUnnamed: true, effect: "unknown" });
+  for (const named of [http("POST /pay"), redis(["set", "k", "v"])])
+    expect(named).not.toHaveProperty("isUnnamed");
+});
+
+const nameOf = (detail: Detail) => lostRequestOf(new TraceBuilder().local("A", "answer-lost", { detail }));
+
+it("names the request of a lost answer unless it is marked as unnamed, whatever the placeholder says", () => {
+  expect(nameOf({ request: "SET" })).toBe("SET");
+  expect(nameOf({ request: "unreadable", isUnnamed: true })).toBeNull();
+  expect(nameOf({ request: "a request" }), "as 0.9.0 recorded it").toBeNull();
 });
 
 it.each([

@@ -121,8 +121,9 @@ describe.skipIf(process.platform !== "linux").concurrent("a node", () => {
     const text =
       "ending on A ended with exit code 7. Its output ends with `disk full`. Look for the reason in its output.";
     expect(cluster.notices).toEqual([text]);
+    const headline = "ending on A ended with exit code 7.";
     expect(await cluster.recorded("misbehaved")).toMatchObject([
-      { detail: { kind: "ended", text, isFatal: true, crashed: "ending" } },
+      { detail: { kind: "ended", text, isFatal: true, crashed: "ending", headline } },
     ]);
   });
 

@@ -119,6 +119,9 @@ describe("strong keys", () => {
     expect(cluster.ask(follower, { op: "get", key: old, ...strong }).ok).toBe(true);
     expect(transact("delete", [{ kind: "delete", key: old }])).toMatchObject({ ok: true });
     expect(cluster.ask(follower, { op: "delete", key: old, ...strong }).ok).toBe(true);
+    expect(cluster.happenings.findLast(({ event }) => event.name === "raft-request")).toMatchObject({
+      event: { detail: { request: "delete", type: "transaction", keys: [old] } },
+    });
   });
 
   it("are not appended by an overfull follower, which catches up when it has room", () => {
