@@ -13,6 +13,8 @@ import { NodeHeading } from "./node-heading.tsx";
 import type { Comparison } from "../../shared/explain/explanation.ts";
 import { cx } from "../base/ui/cx.ts";
 import { WholeNames } from "../base/ui/whole-names.tsx";
+import { comparisonAt } from "../../shared/explain/causes/comparison.ts";
+import { useLab } from "../base/store.ts";
 
 interface Props {
   readonly compared: Compared;
@@ -91,7 +93,10 @@ export function ComparedTable({ compared: { title, columns, rows }, about, class
 }
 
 /** The table of an explanation, with what follows from it. */
-export function ComparisonView({ comparison }: { readonly comparison: Comparison }) {
+export function ComparisonView(props: { readonly comparison: Comparison }) {
+  const eventLog = useLab((state) => state.eventLog);
+  const { at } = useSteadyModel();
+  const comparison = comparisonAt(eventLog, props.comparison, at);
   return (
     <div className={styles["comparison"]} data-part="comparison">
       <ComparedTable compared={comparison} about={comparison.key} />

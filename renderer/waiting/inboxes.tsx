@@ -2,6 +2,7 @@
 import { Copy, X } from "lucide-react";
 import {
   type ComponentProps,
+  Fragment,
   type MouseEvent,
   type ReactNode,
   useEffect,
@@ -28,13 +29,25 @@ interface ChipProps {
   readonly numbers?: string | undefined;
 }
 
+/** A line may end after a dot or an entry of a vector, but not within one. */
+const partsOf = (numbers: string): string[] => numbers.match(/\(.*?\),?|[^,]+,?/g) ?? [];
+
 export function Chip({ tone, text, numbers }: ChipProps) {
   const { strong, soft } = colourOf(tone);
   const title = numbers === undefined ? text : `${text} ${numbers}`;
   return (
     <span className={styles["chip"]} title={title} style={{ color: strong, background: soft }}>
       <span className={styles["chipText"]}>{text}</span>
-      {numbers !== undefined && <span> {numbers}</span>}
+      {numbers !== undefined && (
+        <span className={styles["numbers"]}>
+          {partsOf(numbers).map((part, index) => (
+            <Fragment key={index}>
+              {" "}
+              <span>{part.trim()}</span>
+            </Fragment>
+          ))}
+        </span>
+      )}
     </span>
   );
 }

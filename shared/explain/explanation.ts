@@ -30,6 +30,8 @@ const withoutClaims = ({ words, events }: Sentence): ShownSentence => ({ words, 
 export interface Comparison extends Compared {
   /** The key whose versions the rows are. */
   readonly key: Key;
+  /** The id of the event at which the node compared them. */
+  readonly event: number;
   readonly conclusion: string;
 }
 

@@ -13,11 +13,12 @@ import { findingOf, storeQuestions } from "./store/trace/causes/questions.ts";
 import { listCrash } from "./system/trace/crash.ts";
 import { explainKnown, systemQuestions } from "./system/trace/questions.ts";
 import { systemSteps } from "./system/trace/steps.ts";
+import { compareAt } from "./store/trace/causes/comparisons.ts";
 
 const ofCores = { steps: coreSteps, listFailure: listCoreFailure };
 
 const explainers: Readonly<Record<string, Explainer>> = {
-  store: { questions: storeQuestions, findingOf, explainRow: explainStoreRow, ...ofCores },
+  store: { questions: storeQuestions, findingOf, explainRow: explainStoreRow, compareAt, ...ofCores },
   algorithm: algorithmExplainer,
   program: { questions: programQuestions, steps: programSteps, listFailure: listBreakdown },
   system: {

@@ -2,10 +2,11 @@
 import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
-import type { Draft, Explanation, Inquiry } from "../explanation.ts";
+import type { Draft, DraftComparison, Explanation, Inquiry } from "../explanation.ts";
 import type { StepSource } from "../steps/source.ts";
 import type { Failure } from "../failure.types.ts";
 import type { StepList } from "../steps/types.ts";
+import type { TimeMs } from "../../ids.ts";
 
 export const questionTitles = {
   conflict: "Why is there a conflict?",
@@ -43,6 +44,8 @@ export interface Explainer {
   readonly steps?: StepSource;
   /** Explains a row of the outline that says more than its first event does. Null for any other row. */
   readonly explainRow?: (inquiry: Inquiry, row: OutlineRow) => Draft | null;
+  /** The comparison at an event, in the notation that its key has at a later moment. */
+  readonly compareAt?: (eventLog: EventLog, event: RecordedEvent, at: TimeMs) => DraftComparison | undefined;
   /** Explains a node's event about which there is no question, where its direct causes are not known. */
   readonly explainAny?: (inquiry: Inquiry, event: RecordedEvent) => Draft;
 }

@@ -29,6 +29,10 @@ it.skipIf(isBrowserMissing())("break it, see why, export it", () =>
       .getByText(/network was cut/)
       .first()
       .waitFor();
+    const table = page.getByRole("treeitem", { selected: true }).getByRole("table");
+    await expect
+      .poll(() => table.getByRole("cell").allTextContents())
+      .toEqual([expect.stringContaining("decisive"), "0", expect.stringMatching(/^\d$/), "1, decisive"]);
     for (const value of ["milk", "eggs"]) await writeOf(page, value).waitFor();
     await pictureOf(page).getByText("network cut").first().waitFor();
 
@@ -41,6 +45,7 @@ it.skipIf(isBrowserMissing())("break it, see why, export it", () =>
     ]);
     const { pages } = await readPdf(readFileSync(await download.path()));
     expect(pages.join()).toMatch(/Conflict in cart[^]*write milk/);
+    expect(pages.join()).toMatch(/Version vectors of cart[^]*the versions are concurrent/);
     expect(errors).toEqual([]);
   }),
 );

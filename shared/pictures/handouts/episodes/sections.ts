@@ -19,6 +19,8 @@ import type { EventLog } from "../../../trace/event-log.ts";
 import { comparedTable } from "./compared-table.ts";
 import type { Value } from "../../story/types.ts";
 import { storyOfPart } from "../../part/story.ts";
+import { comparisonAt } from "../../../explain/causes/comparison.ts";
+import type { TimeMs } from "../../../ids.ts";
 
 /** A session, and what its user has chosen of it. */
 export interface Choice {
@@ -128,25 +130,37 @@ function writeRest(column: Column, { eventLog }: Inquiry, rest: readonly Episode
 
 const tableGap = 12;
 
-/** The values on the lanes of an episode's diagram, whose colours its table shares. */
-function drawnValues(inquiry: Inquiry, episode: Episode, account: Account): Value[] {
-  if (!isLoaded(inquiry, episode)) return [];
-  const { story } = storyOfPart(episodeSource(inquiry, episode, undefined, account), { eventsMax: Infinity });
-  return story.bands.flatMap(({ values }) => values);
+/** An episode's table has the colours and the notation of its diagram. */
+interface Drawn {
+  readonly values: readonly Value[];
+  readonly to: TimeMs;
 }
 
-const valuesOf = new WeakMap<Account, readonly Value[]>();
+function drawnIn(inquiry: Inquiry, episode: Episode, account: Account): Drawn {
+  if (!isLoaded(inquiry, episode)) return { values: [], to: episode.at };
+  const { story, to } = storyOfPart(episodeSource(inquiry, episode, undefined, account), {
+    eventsMax: Infinity,
+  });
+  return { values: story.bands.flatMap(({ values }) => values), to };
+}
+
+/** A page is written many times, until its diagram fits. */
+const drawnFor = new WeakMap<Account, Drawn>();
+
+function writeComparison(column: Column, inquiry: Inquiry, episode: Episode, account: Account): void {
+  if (account.comparison === undefined) return;
+  const drawn = drawnFor.get(account) ?? drawnIn(inquiry, episode, account);
+  drawnFor.set(account, drawn);
+  const comparison = comparisonAt(inquiry.eventLog, account.comparison, drawn.to);
+  const toneOf = (dot?: string) => drawn.values.find(({ id }) => id === dot)?.tone ?? "value-old";
+  column.add(comparedTable(comparison, column, toneOf), tableGap);
+  column.write("body", comparison.conclusion);
+}
 
 export function writeAccount(column: Column, inquiry: Inquiry, episode: Episode, account: Account): void {
-  const { paragraphs, comparison } = account;
+  const { paragraphs } = account;
   for (const text of paragraphs) column.write("body", text);
-  if (comparison !== undefined) {
-    // A page is written many times, until its diagram fits.
-    if (!valuesOf.has(account)) valuesOf.set(account, drawnValues(inquiry, episode, account));
-    const toneOf = (dot?: string) => valuesOf.get(account)!.find(({ id }) => id === dot)?.tone ?? "value-old";
-    column.add(comparedTable(comparison, column, toneOf), tableGap);
-    column.write("body", comparison.conclusion);
-  }
+  writeComparison(column, inquiry, episode, account);
   for (const { text } of episode.notes) column.writeNote(text);
 }
 

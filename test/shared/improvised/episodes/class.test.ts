@@ -61,6 +61,9 @@ it("has a page for each cause, and one line for the lab's own writes", () => {
   );
   expect(pages.map(wordsOf).join()).not.toMatch(/(write|value of) demo-/);
   expect(wordsOf(pages[1]!)).toMatch(
+    /of seat:12A .*node-1.*Ada.*Bob.*versions are concurrent. node-\d keeps both/,
+  );
+  expect(wordsOf(pages[1]!)).toMatch(
     /Who gets the seat\?.*write Ada.*write Bob.*the node's value of seat:12A/,
   );
 });
@@ -124,6 +127,9 @@ it("exports any row alone, and one episode as Mermaid", () => {
   const text = [...mermaid(sourceOfEpisode(taught, expect.unreachable, [conflictOf(taught).id]))].join("");
   expect(text.replaceAll("<br/>", " ")).toMatch(
     /title Conflict in seat:12A[^]*Ada[^]*Bob[^]*Who gets the seat/,
+  );
+  expect(text.replaceAll("<br/>", " ")).toMatch(
+    /of seat:12A: Ada – .*\[.*Bob – .*\[.*versions are concurrent/,
   );
   expect(text).not.toMatch(/demo-|cart/);
   expect(() => sourceOfEpisode(taught, expect.unreachable)).toThrow("choose exactly one");

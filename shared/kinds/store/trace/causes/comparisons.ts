@@ -4,10 +4,10 @@
  */
 import { compareTimes } from "../../../../clock/hybrid.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { detailOf } from "../../../../events/typed.ts";
+import { detailOf, isLocal } from "../../../../events/typed.ts";
 import { claiming } from "../../../../explain/claims/sentence.ts";
 import { type DraftComparison, is } from "../../../../explain/explanation.ts";
-import type { Key, TimeMs } from "../../../../ids.ts";
+import type { TimeMs } from "../../../../ids.ts";
 import type { Compared } from "../../../../trace/decisions/decision.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import { vectorOf, type VersionNumbers } from "../decisions/version-numbers.ts";
@@ -37,7 +37,7 @@ function comparisonOf(
   sentences: readonly string[],
 ): DraftComparison {
   const claim = is(event, { node: event.node, key: writes.key, mentions: table.rows.map(({ dot }) => dot!) });
-  return { ...table, key: writes.key, conclusion: claiming(sentences.join(" "), claim) };
+  return { ...table, key: writes.key, event: event.id, conclusion: claiming(sentences.join(" "), claim) };
 }
 
 /** Whether the numbers say that one version replaces the other. */
@@ -121,13 +121,8 @@ function compareStamps(
   return comparisonOf(scene, table, [reason, ...(hasTicks ? [hybridClockNote] : [])]);
 }
 
-/** For an event "conflict" or "discarded". */
-export function conflictComparison(
-  eventLog: EventLog,
-  key: Key,
-  event: RecordedEvent,
-): DraftComparison | undefined {
-  const scene = { writes: keyWrites(eventLog, key), event, at: event.at };
+function compareConflict(scene: Scene): DraftComparison | undefined {
+  const { event } = scene;
   const { dot, by } = detailOf(event, "discarded");
   if (dot === undefined || by === undefined)
     return compareSiblings(scene, detailOf(event, "conflict").dots ?? []);
@@ -176,15 +171,23 @@ function compareReplaced(scene: Scene): DraftComparison | undefined {
   ]);
 }
 
-/** `stores`: the events in which replicas stored one write. The first at which it replaced something is shown. */
-export function overwriteComparison(
+/** For an event "conflict", "discarded" or "stored". */
+export function compareAt(
   eventLog: EventLog,
-  key: Key,
-  stores: readonly RecordedEvent[],
+  event: RecordedEvent,
+  at = event.at,
 ): DraftComparison | undefined {
-  const writes = keyWrites(eventLog, key);
-  return stores
-    .values()
-    .map((event) => compareReplaced({ writes, event, at: event.at }))
-    .find((comparison) => comparison !== undefined);
+  if (event.key === undefined) return undefined;
+  const scene = { writes: keyWrites(eventLog, event.key), event, at };
+  return isLocal(event, "stored") ? compareReplaced(scene) : compareConflict(scene);
 }
+
+/** `stores`: the events in which replicas stored one write. The first at which it replaced something is shown. */
+export const overwriteComparison = (
+  eventLog: EventLog,
+  stores: readonly RecordedEvent[],
+): DraftComparison | undefined =>
+  stores
+    .values()
+    .map((event) => compareAt(eventLog, event))
+    .find((comparison) => comparison !== undefined);

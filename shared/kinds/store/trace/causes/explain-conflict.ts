@@ -12,7 +12,7 @@ import { stampsCompared } from "../../../../trace/keys/write-stamps.ts";
 import { pairsOf, proofOf } from "../conflict.ts";
 import { describeAmnesia, describeConflict } from "./describe-conflict.ts";
 import { keyStoryOf } from "./key-story.ts";
-import { conflictComparison } from "./comparisons.ts";
+import { compareAt } from "./comparisons.ts";
 
 export function dotsOf(event: RecordedEvent): string[] {
   const { name, detail } = typed(event);
@@ -21,7 +21,7 @@ export function dotsOf(event: RecordedEvent): string[] {
 
 export const explainConflict = (inquiry: Inquiry, key: Key, event: RecordedEvent): Draft => ({
   ...explainCause(inquiry, key, event),
-  comparison: conflictComparison(inquiry.eventLog, key, event),
+  comparison: compareAt(inquiry.eventLog, event),
 });
 
 function explainCause(inquiry: Inquiry, key: Key, event: RecordedEvent): Draft {

@@ -98,7 +98,7 @@ export function explainWrite(inquiry: Inquiry, flow: RequestFlow, reply: Recorde
       ...misses.answer,
       ...(hints.length > 0 ? [hinted] : []),
     ],
-    comparison: overwriteComparison(inquiry.eventLog, flow.key, stores),
+    comparison: overwriteComparison(inquiry.eventLog, stores),
     sentences: inquiry.inTime([
       ...[began, ...stores, ...hints, reply].map((each) => inquiry.tell(each)),
       ...misses.sentences,

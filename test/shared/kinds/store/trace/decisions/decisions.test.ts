@@ -8,6 +8,11 @@ import { addEarlierEvents } from "../../../../../../shared/trace/search/subjects
 import { Instructor } from "../../../../lab/hand/instructor.ts";
 import { simulatedLab } from "../../../../lab/hand/simulated.ts";
 import { explainedIn, shownBy, shownIn, showSiblings } from "./shown.ts";
+import { comparisonAt } from "../../../../../../shared/explain/causes/comparison.ts";
+import { explainRow } from "../../../../../../shared/explain/causes/rows.ts";
+import { Inquiry } from "../../../../../../shared/explain/explanation.ts";
+import { Causality } from "../../../../../../shared/trace/order/causality.ts";
+import { outlineOf } from "../../../../../../shared/trace/outline/outline.ts";
 
 async function begin(...cluster: Parameters<Instructor["begin"]>): Promise<Instructor> {
   const by = new Instructor(simulatedLab(1, "real"));
@@ -25,6 +30,23 @@ it("tells two equal values of two clients at one node apart, by dot and context"
   expect(replicas[0]).toBe("Tuesday (node-1, 1) {} | Tuesday (node-1, 2) {}");
   expect(cards.at(-1)).toMatch(/: Tuesday \(node-1, 1\) \{\} \| Tuesday \(node-1, 2\) \{\}$/);
   expect(sentences.at(-1)).toBe("node-1 keeps both: neither version has seen the other.");
+});
+
+it("gives a table dots from the moment at which the labels beside it have them", async () => {
+  const by = await begin();
+  for (const value of ["bread", "milk"]) await by.finish(await by.put(1, value));
+  await by.put(1, "eggs", { context: {} });
+  const eventLog = EventLog.of(await by.events());
+  const row = outlineOf(eventLog).rows.find(({ title }) => title.includes("milk"))!;
+  const { comparison } = explainRow(new Inquiry(eventLog, new Causality(eventLog)), row)!;
+  const { at } = eventLog.all.find(({ name }) => name === "conflict")!;
+  const cellsAt = (moment: number) =>
+    comparisonAt(eventLog, comparison!, moment).rows.map(({ cells }) =>
+      cells.map(({ text }) => text).join(" "),
+    );
+  expect(cellsAt(at - 0.001)).toEqual(["1", "2"]);
+  expect(cellsAt(at)).toEqual(["(node-1, 1) 0", "(node-1, 2) 1"]);
+  expect((await shownBy(by)).replicas[1]).toBe("milk (node-1, 2) {node-1: 1}");
 });
 
 it("shows a tombstone as deleted, and ignores the copy that it has overtaken", async () => {
