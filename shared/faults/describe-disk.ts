@@ -58,10 +58,13 @@ export function describeDiskFailure({
 export const describeSlowDisk = (ms: number): string => `each write and flush takes ${ms} ms longer`;
 
 /** Describes the faults in an event "disk" of the lab, one text for each. */
-export function describeDiskFaults({ slow = 0, full, fail, tear, rot = 0 }: DiskDetail): string[] {
+export function describeDiskFaults(
+  { slow = 0, full, fail, tear, rot = 0 }: DiskDetail,
+  whenFull = "the disk is full",
+): string[] {
   const faults: string[] = [];
   if (slow > 0) faults.push(describeSlowDisk(slow));
-  if (full === true) faults.push("the disk is full");
+  if (full === true) faults.push(whenFull);
   if (fail !== undefined) faults.push(describeDiskFailure(fail));
   if (tear === true) faults.push("the next crash loses what was not flushed");
   if (rot > 0) faults.push(`${rot === 1 ? "1 record has" : `${rot} records have`} lost a bit`);

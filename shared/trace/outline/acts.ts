@@ -107,8 +107,14 @@ function networkAct(event: RecordedEvent): Act | null {
   const { name, detail } = typed(event);
   switch (name) {
     case "partition": {
-      const label = faultLabel({ kind: "partition", partition: partitionOf(detail) });
-      return fault(label.replace(/^(nodes|cut|each)\b/, capitalised), replacing("partition", true));
+      const partition = partitionOf(detail);
+      const label = faultLabel({ kind: "partition", partition });
+      // The name of a node keeps its case.
+      const nodes = [...partition.groups.flat(), ...partition.cut.flatMap((link) => link.split(">"))];
+      const opensWithNode = nodes.some(
+        (node) => label.startsWith(`${node} `) || label.startsWith(`${node},`),
+      );
+      return fault(opensWithNode ? label : capitalised(label), replacing("partition", true));
     }
     case "heal":
       return fault("Network healed", { ends: detail.rules === true ? ["partition", "rule"] : ["partition"] });
@@ -124,7 +130,7 @@ function networkAct(event: RecordedEvent): Act | null {
 
 function diskAct(node: string, detail: DetailOf<"disk">): Act {
   if (detail["power-cut"] === true) return powerCutAct(node);
-  const faults = describeDiskFaults(detail).join("; ").replace("the disk is full", "full");
+  const faults = describeDiskFaults(detail, "full").join("; ");
   if (faults !== "") return fault(`Disk of ${node}: ${faults}`, { begins: `disk ${node}` });
   if (detail.only !== undefined) return fault(`One fault of the disk of ${node} ended`, { ends: [] });
   return fault(`Disk of ${node} healed`, { ends: [`disk ${node}`, `lasting-disk ${node}`, `tear ${node}`] });
