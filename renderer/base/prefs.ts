@@ -9,6 +9,10 @@ export type Theme = (typeof themes)[number];
 export const details = ["story", "messages", "everything"] as const;
 export type Detail = (typeof details)[number];
 
+/** The numbers on the story: those of each version, the vector clock of each event, or only that of the selection. */
+export const clockModes = ["versions", "events", "off"] as const;
+export type ClockMode = (typeof clockModes)[number];
+
 /** Earlier versions remembered other panels. */
 const isHidden = z.boolean().default(false);
 
@@ -17,6 +21,7 @@ const sizesSchema = z.record(z.string(), z.number().min(0).max(100));
 const prefsSchema = z.object({
   theme: z.enum(themes),
   detail: z.enum(details),
+  clocks: z.enum(clockModes),
   /** Which messages count as causes: only those that carry data, or all. */
   causes: z.enum(["data", "everything"]),
   axis: z.union([z.literal(1), z.literal(2), z.literal(3)]),
@@ -34,6 +39,7 @@ export type Prefs = z.infer<typeof prefsSchema>;
 export const firstPrefs: Prefs = {
   theme: "system",
   detail: "story",
+  clocks: "versions",
   causes: "data",
   axis: 1,
   hidden: { cluster: false, views: false, inspector: false },

@@ -9,6 +9,7 @@ import { Button } from "../base/ui/button.tsx";
 import { Panel } from "../base/ui/panel.tsx";
 import { Choice, WordChoice } from "../base/ui/toggle.tsx";
 import { RequestsButton } from "../requests/chart-view.tsx";
+import { ClocksChoice } from "../timeline/story/clocks-choice.tsx";
 import { TimelineMenu } from "../timeline/menus.tsx";
 import { useShownStory } from "../timeline/story/shown-story.ts";
 import { KeyChoice, useSpanText } from "../timeline/subject-title.tsx";
@@ -77,7 +78,7 @@ function Tools() {
           Only {only}
         </Button>
       )}
-      {detail !== "story" && <AxisChoice />}
+      {detail === "story" ? <ClocksChoice /> : <AxisChoice />}
       <WordChoice
         label="Detail"
         options={offered.map((name) => ({ name, label: name, about: about[name] }))}

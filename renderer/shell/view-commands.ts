@@ -7,6 +7,7 @@ import { type LabStore, showsMembership } from "../base/store.ts";
 import { kindViews } from "../kinds/index.ts";
 import { listCards } from "../lessons/progress.ts";
 import { outlineCommands } from "../outline/commands.ts";
+import { clockCommands } from "../timeline/story/clock-commands.ts";
 import { pictureCommands } from "../transfer/picture.ts";
 import { viewSheet } from "../transfer/screen/sheets.ts";
 import { contentsOf } from "./contents.ts";
@@ -166,6 +167,7 @@ export const viewCommands: readonly WindowCommand[] = [
     checked: (state) => state.detail === detail,
     run: (state) => state.setDetail(detail),
   })),
+  ...clockCommands,
   {
     id: "membership",
     title: (state) => (showsMembership(state) ? "Hide membership chatter" : "Show membership chatter"),

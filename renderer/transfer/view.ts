@@ -18,6 +18,7 @@ export function shownView({
   search,
   axis,
   detail,
+  clocks,
   eventLog,
 }: LabStore): PageView {
   const span = shownTimeline.current?.shownSpan() ?? null;
@@ -33,6 +34,7 @@ export function shownView({
     axis,
     membership: detail === "everything",
     detail,
+    clocks,
     ...(why !== null && {
       why: {
         question: why.question,
@@ -59,6 +61,7 @@ export function showView(view: PageView): void {
     search,
     axis,
     marked: new Set(marked),
+    ...(view.clocks && { clocks: view.clocks }),
     detail:
       event?.op === "membership" ? "everything" : (view.detail ?? (membership ? "everything" : "story")),
   });

@@ -98,6 +98,8 @@ export const pageViewSchema = z
     membership: z.boolean(),
     /** Pages without it have only `membership`. */
     detail: z.enum(["story", "messages", "everything"]),
+    /** The numbers on the story. Without it, the reader's own setting applies. */
+    clocks: z.enum(["versions", "events", "off"]),
     /** They stand above the outline. The export fills them in. */
     episodes: z.array(pageEpisodeSchema),
     /** The explanation that was open. */

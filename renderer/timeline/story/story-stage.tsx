@@ -10,7 +10,9 @@ import {
 } from "react";
 import { styleOf } from "../../../shared/kinds/stories.ts";
 import { summaryOf } from "../../../shared/pictures/story/summary.ts";
-import type { Story } from "../../../shared/pictures/story/types.ts";
+import { shownClock } from "../../../shared/pictures/story/numbering.ts";
+import type { Mark, Story } from "../../../shared/pictures/story/types.ts";
+import { versionsAt } from "../../../shared/pictures/story/versions.ts";
 import { walkSentence } from "../../../shared/explain/causes/walk.ts";
 import { hasBusyClients } from "../../../shared/trace/clients/latest-request.ts";
 import { sentenceOf } from "../../../shared/trace/words/sentences.ts";
@@ -127,7 +129,12 @@ export function StoryStage({
         !(story.look.bands === "copies" && story.bands.length > 0) &&
         !isByHand && <Empty waitsFor={waitsFor} />}
       {hover !== null && box !== null && (
-        <Tip hover={hover} isLeft={hover.x > box.width / 2} isAbove={hover.y > box.height / 2} />
+        <Tip
+          hover={hover}
+          story={story}
+          isLeft={hover.x > box.width / 2}
+          isAbove={hover.y > box.height / 2}
+        />
       )}
       {clicked !== null && <WaitingMenu {...clicked} onClose={() => setClicked(null)} />}
       <Spoken selected={selected} />
@@ -185,12 +192,20 @@ function Empty({ waitsFor }: { readonly waitsFor: string | null }) {
   );
 }
 
+/** A crowded picture leaves out some of its numbers. The tooltip has them all. */
+function numbersAt(story: Story, mark: Mark | undefined): string[] {
+  if (mark === undefined) return [];
+  return story.clocks === "events" ? [shownClock(story, [], mark).text] : versionsAt(story, mark);
+}
+
 function Tip({
   hover,
+  story,
   isLeft,
   isAbove,
 }: {
   readonly hover: Hover;
+  readonly story: Story;
   readonly isLeft: boolean;
   readonly isAbove: boolean;
 }) {
@@ -201,6 +216,9 @@ function Tip({
   return (
     <p role="tooltip" className={styles["tip"]} style={{ left: hover.x, top: hover.y, translate }}>
       {sentenceOf(event, eventLog)} <span>{describeTime(eventLog, event)}</span>
+      {numbersAt(story, story.markOf.get(event.id)).map((text, index) => (
+        <code key={index}>{text}</code>
+      ))}
     </p>
   );
 }

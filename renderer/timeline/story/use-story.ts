@@ -147,6 +147,7 @@ export function useStory(
   const pointed = usePointed();
   const hidesOwn = useByHand(({ choosing }) => choosing === "most");
   const waiting = useWaiting();
+  const clocks = useLab((state) => (state.clocks === "off" ? undefined : state.clocks));
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const built = useRef<Built | null>(null);
   useKeyPast(subject.key === null ? [] : [subject.key]);
@@ -174,8 +175,12 @@ export function useStory(
           ...(pointed.show?.panel === "members" && { beliefs: true }),
         });
         // The cluster picture has the bytes that wait now. A second figure here would never be quite the same.
-        const chosen: Chosen = { ...(hidesOwn ? withoutOwnSteps(eventLog, all) : all), countsHeld: "ended" };
-        const signature = `${JSON.stringify(scope)} ${signatureOf(eventLog, chosen)}`;
+        const chosen: Chosen = {
+          ...(hidesOwn ? withoutOwnSteps(eventLog, all) : all),
+          countsHeld: "ended",
+          clocks,
+        };
+        const signature = `${JSON.stringify(scope)} ${clocks} ${signatureOf(eventLog, chosen)}`;
         const before = built.current;
         const isSame = before?.eventLog === eventLog && before.signature === signature;
         const isChecked = mustCheck || !isSame;
@@ -185,7 +190,7 @@ export function useStory(
         const about = aboutOf(eventLog, chosen, hurried);
         return { eventLog, signature, isChecked, story, isHurried: hurried, about };
       },
-    [subject, trace, pointed, around, matches, hidesOwn, waiting],
+    [subject, trace, pointed, around, matches, hidesOwn, waiting, clocks],
   );
 
   /** Returns the milliseconds that it took. */

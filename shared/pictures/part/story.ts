@@ -141,7 +141,7 @@ export function storyOfChosen(
   relabel: StoryWish["relabel"],
 ): Pick<PartStory, "story" | "drawn"> {
   const drawn = new Set<number>();
-  const story = storyOf(eventLog, chosen, (meaning, step) => {
+  const story = storyOf(eventLog, { ...chosen, clocks: "versions" }, (meaning, step) => {
     for (const { id } of step.chosen) drawn.add(id);
     return relabel?.(meaning, step, shortenerOf(eventLog)) ?? meaning;
   });

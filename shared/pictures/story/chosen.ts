@@ -6,7 +6,7 @@ import type { EventLog } from "../../trace/event-log.ts";
 import type { TimeSpan } from "../../trace/search/subject.ts";
 import type { Trace } from "../../trace/imported/traces.ts";
 import type { ValueTone } from "./tones.ts";
-import type { Breach, Mark, Waiting } from "./types.ts";
+import type { Breach, Mark, ShownClocks, Waiting } from "./types.ts";
 
 export interface Scope {
   /** The keys whose requests are drawn. The lanes show the values of the first one. */
@@ -50,6 +50,7 @@ export interface Chosen {
   readonly isStrong?: boolean | undefined;
   readonly isThorough?: boolean | undefined;
   readonly waiting?: readonly Waiting[] | undefined;
+  readonly clocks?: ShownClocks | undefined;
   /** Whether rules for messages and orders to stop are drawn. A lesson has them only to set its stage. */
   readonly showsOrders?: boolean;
   /** In the order of time. */

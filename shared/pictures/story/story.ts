@@ -38,6 +38,7 @@ import { nodeTone } from "./tones.ts";
 import type { DrawnFault, Story, Stub, Value } from "./types.ts";
 import { unansweredOf } from "./unanswered.ts";
 import { noValues, type Values } from "./values.ts";
+import { numbersOfValues } from "./versions.ts";
 import { spanBarsOf } from "./written.ts";
 import { blindnessOf } from "../../trace/outside.ts";
 import { awaitedBy } from "../../trace/clients/awaited.ts";
@@ -137,6 +138,21 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
       (mark) => mark.node === node && mark.lead.at === at && mark.events.at(-1)!.id >= (turn?.id ?? 0),
     )?.x ?? (at < drawnFrom ? -Infinity : placeOf(columns, at));
   const roles = style.roles?.(eventLog, chosen, { key, nodes, marks, columns, values }, placeOnLane) ?? [];
+  const bands = valueBands(
+    values,
+    faults,
+    chosen.to,
+    ({ id, at }) =>
+      markOf.get(id)?.x ??
+      faults.find(({ kind, event }) => kind === "act" && event === id)?.from ??
+      (look.bands === "labels"
+        ? placeOfLabel({ id, at })
+        : at < (chosen.complete === undefined ? chosen.from : drawnFrom)
+          ? -Infinity
+          : placeOf(columns, at)),
+  );
+  const { clocks } = chosen;
+  const numbersOf = clocks === "versions" ? values.numbersOf : undefined;
   return {
     key,
     look,
@@ -160,19 +176,9 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
       (asked) => awaitedBy(eventLog, asked, chosen.until)?.label,
     ).map((bar) => withClient(eventLog, bar)),
     spans: isForeign(eventLog) ? spanBarsOf(eventLog, marks) : [],
-    bands: valueBands(
-      values,
-      faults,
-      chosen.to,
-      ({ id, at }) =>
-        markOf.get(id)?.x ??
-        faults.find(({ kind, event }) => kind === "act" && event === id)?.from ??
-        (look.bands === "labels"
-          ? placeOfLabel({ id, at })
-          : at < (chosen.complete === undefined ? chosen.from : drawnFrom)
-            ? -Infinity
-            : placeOf(columns, at)),
-    ),
+    bands,
+    ...(clocks === "events" && look.hasClocks && { clocks }),
+    ...(numbersOf && { clocks: "versions", numbers: numbersOfValues(bands, numbersOf) }),
     roles: roles.map((role) => untilGap(untilCrash(role, faults), faults)),
     faults,
     breaches: (chosen.violations ?? []).flatMap((violation) => violation.breachOf(markOf)),
@@ -185,6 +191,8 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
 const asJson = (story: Story): Record<keyof Story, unknown> => ({
   ...story,
   isDemonstration: story.isDemonstration === true,
+  clocks: story.clocks ?? null,
+  numbers: [...(story.numbers ?? [])],
   nameOf: story.nodes.map(story.nameOf),
   tones: [...story.tones],
   markOf: [...story.markOf.keys()],

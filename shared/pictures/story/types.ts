@@ -262,6 +262,9 @@ export interface Look {
   readonly ordersByBytes: boolean;
 }
 
+/** The numbers that a story shows unasked: those of each version, or the vector clock of each mark. */
+export type ShownClocks = "versions" | "events";
+
 export interface Story {
   /** The key whose values the lanes show. */
   readonly key: Key | null;
@@ -286,6 +289,9 @@ export interface Story {
   readonly bars: readonly Bar[];
   readonly spans: readonly SpanBar[];
   readonly bands: readonly ValueBand[];
+  readonly clocks?: ShownClocks;
+  /** Under "versions": the version vector, tag, timestamp, or term and index of each value that has one, by its id. */
+  readonly numbers?: ReadonlyMap<string, string>;
   readonly roles: readonly RoleBand[];
   readonly faults: readonly DrawnFault[];
   readonly breaches: readonly Breach[];

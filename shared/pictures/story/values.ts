@@ -30,6 +30,8 @@ export interface Values {
   readonly isStrong?: boolean;
   /** Whether the node of an event may have changed its copy unrecorded since this earlier change, or since ever. */
   readonly isUnknown?: (event: RecordedEvent, since: Change | undefined) => boolean;
+  /** Its version vector, tag, timestamp, or term and index. Null when the recording does not tell them. */
+  readonly numbersOf?: (value: Value) => string | null;
   /** The version that a message names. */
   carried?(send: RecordedEvent): Value | null;
   /** The version that this event stored, kept for another node, or discarded. */
@@ -103,6 +105,7 @@ export function storedValues(
   return {
     changes,
     written,
+    numbersOf: ({ id }) => readerOf(eventLog).numbersOf(eventLog, { key, dot: id, at: until }),
     carried(send) {
       const version = send.key === key ? versionOf(send) : null;
       return version !== null && copies.writes.has(version) ? valueOf(version) : null;

@@ -22,6 +22,6 @@ export interface HeldVersion {
   readonly key: Key;
   /** Its name in `KeyCopies`. */
   readonly dot: string;
-  readonly node: NodeId;
+  readonly node?: NodeId;
   readonly at: TimeMs | null;
 }

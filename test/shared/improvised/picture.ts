@@ -36,7 +36,7 @@ export function pictureOfRow(eventLog: EventLog, row: OutlineRow): RowPicture {
     also: row.events.filter((id) => eventLog.event(id)?.node !== labLane),
   });
   const given: Given = {
-    story: storyOf(eventLog, { ...chosen, countsHeld: "ended" }),
+    story: storyOf(eventLog, { ...chosen, countsHeld: "ended", clocks: "versions" }),
     view,
     size: { width: 1050, height: 330, em: 13 },
     measure,

@@ -9,6 +9,7 @@ import { modelAt } from "../../../trace/state/model.ts";
 import { beginsStrong, isRequest } from "../../../trace/clients/requests.ts";
 import { detailOf, fieldOf } from "../../../events/typed.ts";
 import { groupOfKey } from "../trace/raft/groups.ts";
+import { strongNumbersOf } from "../trace/raft/numbers.ts";
 import { changesRole, type RoleSpan, roleSpans } from "../trace/raft/role-spans.ts";
 import { knownStrongVersions, versionAt } from "../trace/raft/versions.ts";
 import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "../../../trace/search/subjects.ts";
@@ -69,7 +70,11 @@ export function strongValues(
       node,
       events.map((event) => ({ event, values: [heldAfter(event)].filter((value) => value !== null) })),
     );
-  return { changes, written, at };
+  const numbersOf = ({ id }: Value): string | null => {
+    const version = versions.findLast(({ index }) => String(index) === id);
+    return version ? strongNumbersOf(eventLog, { key, dot: String(version.event.id), at: until }) : null;
+  };
+  return { changes, written, at, numbersOf };
 }
 
 /** A node without a majority campaigns again and again. More campaigns in a row than these are one band. */

@@ -3,6 +3,7 @@ import { wrap } from "../../drawing/text.ts";
 import { type Lane, type Rows, withIdleFolded, withSpanRoom } from "../../story/picture/rows.ts";
 import type { Box, Measure } from "../../drawing/shapes.ts";
 import type { Story } from "../../story/types.ts";
+import { lastVersions } from "../../story/versions.ts";
 import { nudged } from "./nudge.ts";
 import { em, fonts } from "./sizes.ts";
 import type { Strip } from "./strip.ts";
@@ -71,7 +72,12 @@ export function paperOf(story: Story, lanes: readonly Lane[], width: number, mea
   // The episode of an election ends with its winner, whose role must still be named.
   const lastRoles = roles.filter(({ from }) => from >= (columns.at(-1)?.x ?? Infinity));
   const forRoles = Math.max(0, ...lastRoles.map(({ text }) => measure(text, fonts.name) + em));
-  const behind = Math.max(margins.behind, Math.min(forRoles, width / 4), Math.min(forValues, width / 7));
+  const forNumbers = Math.max(0, ...lastVersions(story).map((text) => measure(text, fonts.name) + em * 2));
+  const behind = Math.max(
+    margins.behind,
+    Math.min(Math.max(forRoles, forNumbers), width / 4),
+    Math.min(forValues, width / 7),
+  );
   return { width, measure, lanes, left: namesLeft + widest + em * 0.8, behind };
 }
 

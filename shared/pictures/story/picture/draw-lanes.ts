@@ -3,6 +3,7 @@ import { priorities } from "./priorities.ts";
 import { detailOf } from "../../../events/typed.ts";
 import { hasWordBands, outside } from "../lanes.ts";
 import type { Interval, RoleBand, Value, ValueBand } from "../types.ts";
+import { numberedBands, numbersRun } from "./band-numbers.ts";
 import { either, type Places } from "./labels.ts";
 import type { Point, Target } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
@@ -64,6 +65,18 @@ const betweenMarks =
       .filter(([x]) => x >= left);
   };
 
+/** A value with its numbers stands as near as it can to the step that stored it. */
+const afterMarks =
+  (sheet: Sheet, left: number, right: number, y: number): Places =>
+  (width, height) => {
+    const signs = sheet.taken.filter(
+      (box) => box.top < y + height / 2 && y - height / 2 < box.bottom && box.right > left,
+    );
+    return [left, ...signs.map((box) => box.right).sort((a, b) => a - b)]
+      .flatMap((start) => [0.5, 0.15].map((gap): Point => [start + sheet.em * gap, y - height / 2]))
+      .filter(([x]) => x + width <= right);
+  };
+
 /** Where the leader line of a band's words ends. The short end of a band that goes on beyond the edge has none. */
 function anchorOf(
   sheet: Sheet,
@@ -120,7 +133,9 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
     sheet.story.look.namesMessages && write !== undefined
       ? Math.min(right, sheet.px(write.x) - em * 0.4)
       : right;
-  for (const [index, { id, text, tone, target }] of values.entries()) {
+  const isNumbered = fits && numberedBands(sheet).includes(band);
+  for (const [index, value] of values.entries()) {
+    const { id, text, tone, target } = value;
     const top = row.y + (index - values.length / 2) * stripe;
     const box = { left, right, top, bottom: top + stripe };
     if (isInWindow) sheet.bands.push(box);
@@ -139,19 +154,17 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
       ? index === 0 && more > 0
         ? `${text} and ${more} more`
         : text
-      : band.values.map((value) => value.text).join(", ");
+      : band.values.map((each) => each.text).join(", ");
+    const font = sheet.font(
+      Math.min(values.length === 1 ? 1.05 : 1, (fits ? stripe : half * 2) / em / 1.27),
+      650,
+    );
+    const suffix = isNumbered && label === text ? numbersRun(sheet, value, font.size) : undefined;
+    const usual = isInWindow
+      ? betweenMarks(sheet, left, end, top + stripe / 2)
+      : within(left, end, fits ? top + stripe / 2 : row.y, em);
     sheet.labels.push({
-      lines: [
-        {
-          text: label,
-          fill: tone,
-          isStruck: discarded.includes(id),
-          font: sheet.font(
-            Math.min(values.length === 1 ? 1.05 : 1, (fits ? stripe : half * 2) / em / 1.27),
-            650,
-          ),
-        },
-      ],
+      lines: [{ text: label, fill: tone, isStruck: discarded.includes(id), font, ...(suffix && { suffix }) }],
       priority:
         band.to === null || discarded.includes(id)
           ? priorities.lastValue
@@ -162,9 +175,7 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
       fences: sheet.fencesOf(band.node),
       isOnBand: true,
       ...(target && { target }),
-      places: isInWindow
-        ? betweenMarks(sheet, left, end, top + stripe / 2)
-        : within(left, end, fits ? top + stripe / 2 : row.y, em),
+      places: suffix ? either(afterMarks(sheet, left, end, top + stripe / 2), usual) : usual,
       halo: `${tone}-soft`,
       isOptional: true,
     });

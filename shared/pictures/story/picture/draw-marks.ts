@@ -4,6 +4,8 @@ import { detailOf } from "../../../events/typed.ts";
 import { hintsLabel, inLines } from "../labels.ts";
 import { shownClock } from "../numbering.ts";
 import type { Mark } from "../types.ts";
+import { versionText } from "../versions.ts";
+import { isNumberedOnBand } from "./band-numbers.ts";
 import { saysAll } from "./draw-bars.ts";
 import { stripeOf } from "./draw-lanes.ts";
 import { beside, either, level, type Line } from "./labels.ts";
@@ -288,6 +290,9 @@ function linesOf(sheet: Sheet, mark: Mark, fill: string): Line[] {
     ...(text === null ? [] : [{ text, fill, font }]),
     ...noteLines(mark).map((line) => ({ text: line, fill, font: sheet.font(1.05, 550) })),
   ];
+  const version = isSelected && mark.value && !isNumberedOnBand(sheet, mark.value) ? mark.value : null;
+  const numbered = version && versionText(story, version);
+  if (numbered !== null) phrase.push({ text: numbered, fill, font: sheet.font(1, 450) });
   if (!isSelected || !story.look.hasClocks) return phrase;
   const clock = shownClock(story, focus.selected, mark);
   const clockFont = clock.isOwn ? sheet.font(1.3, 700) : { size: em * 1.08, weight: 500, isMono: true };

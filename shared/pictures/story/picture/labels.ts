@@ -23,11 +23,30 @@ import {
   type Shape,
   type Target,
 } from "../../drawing/shapes.ts";
-import { heightOfLines, textBlock, type TextRun, widest } from "../../drawing/text.ts";
+import { heightOfLines, textAt, textBlock, type TextRun } from "../../drawing/text.ts";
 
 export interface Line extends TextRun {
   readonly isStruck?: boolean;
+  /** Follows the text in another font. A label that finds no place with it goes without. */
+  readonly suffix?: TextRun | undefined;
 }
+
+/** The room before a suffix, in multiples of its font size. */
+const suffixGap = 0.45;
+
+export const widthOf = (lines: readonly Line[], measure: Measure): number =>
+  Math.max(
+    0,
+    ...lines.map(
+      ({ text, font, suffix }) =>
+        measure(text, font) + (suffix ? suffix.font.size * suffixGap + measure(suffix.text, suffix.font) : 0),
+    ),
+  );
+
+const withoutSuffix = (label: Label): Label =>
+  label.lines.some(({ suffix }) => suffix !== undefined)
+    ? { ...label, lines: label.lines.map(({ suffix: _, ...line }) => line) }
+    : label;
 
 /** The top left corners at which a label of this size may stand, the best one first. */
 export type Places = (width: number, height: number) => readonly Point[];
@@ -128,14 +147,16 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
     return shapesOf(label, box, room, measure);
   };
   const shapes = [...Map.groupBy(sorted, (label) => label.group ?? label).values()].flatMap((group) => {
-    const best = bestOfGroup(group, { ...room, taken }, subjects, measure);
+    const bestOf = (choices: readonly Label[]) => bestOfGroup(choices, { ...room, taken }, subjects, measure);
+    const plain = withoutSuffix(group[0]!);
+    const best = bestOf(group) ?? (plain === group[0] ? undefined : bestOf([plain]));
     if (
       best === undefined ||
       (best.label.isOptional === true && best.cost >= (room.crossingCost ?? Infinity) * 2)
     ) {
       const isNeeded = room.slide === undefined || group[0]!.isOptional !== true;
       if (isNeeded && isAnchoredIn(room.bounds, group[0]!) && strays.length < (room.leadersMax ?? 0))
-        strays.push(group[0]!);
+        strays.push(plain);
       else room.onLeftOut?.(group[0]!);
       return [];
     }
@@ -149,7 +170,7 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
   });
   const leaders: Segment[] = [];
   const withLeader = (label: Label) => {
-    const size = [widest(label.lines, measure), heightOfLines(label.lines)] as const;
+    const size = [widthOf(label.lines, measure), heightOfLines(label.lines)] as const;
     const { font } = label.lines[0]!;
     const roomAt = (anchor: Point) =>
       nearestRoom(anchor, size, font.size, {
@@ -243,7 +264,7 @@ function avoidedBy({ onBar }: Label, { lines }: Room): Room["lines"] {
 function bestPlace(label: Label, room: Room, subjects: readonly Point[], measure: Measure): Placed | null {
   const { bounds, taken, crossingCost = usualCrossingCost } = room;
   const { places, about } = label;
-  const [width, height] = [widest(label.lines, measure), heightOfLines(label.lines)];
+  const [width, height] = [widthOf(label.lines, measure), heightOfLines(label.lines)];
   const avoided = avoidedBy(label, room);
   let best: Placed | null = null;
   for (const [rank, [left, top]] of places(width, height).entries()) {
@@ -266,20 +287,21 @@ function bestPlace(label: Label, room: Room, subjects: readonly Point[], measure
 function shapesOf(label: Label, box: Box, room: Room, measure: Measure): Shape[] {
   const { lines, target, about, halo } = label;
   const middle = about?.[0] ?? middleOf(box)[0];
-  const leftOf = ({ text, font }: TextRun) => {
-    const width = measure(text, font);
+  const leftOf = (line: Line) => {
+    const width = widthOf([line], measure);
     return clamp(middle - width / 2, box.left, box.right - width);
   };
-  return textBlock(lines, box.top, leftOf).flatMap((shape, index): Shape[] => {
-    const { text, font, fill, isStruck } = lines[index]!;
-    const [x, y] = shape.at;
-    const phrase = {
-      ...shape,
-      ...(halo !== null && { halo: halo ?? room.groundAt(shape.at) }),
-      ...(target && { target }),
-    };
-    if (isStruck !== true) return [phrase];
-    return [phrase, horizontalLine(x, x + measure(text, font), y, { stroke: fill, width: font.size / 9 })];
+  return textBlock(lines, box.top, leftOf).flatMap(({ at }, index): Shape[] => {
+    const { suffix, ...line } = lines[index]!;
+    const { text, font, fill, isStruck } = line;
+    const [x, y] = at;
+    const end = x + measure(text, font);
+    const look = { ...(halo !== null && { halo: halo ?? room.groundAt(at) }), ...(target && { target }) };
+    return [
+      { ...textAt(at, line), ...look },
+      ...(suffix ? [{ ...textAt([end + suffix.font.size * suffixGap, y], suffix), ...look }] : []),
+      ...(isStruck === true ? [horizontalLine(x, end, y, { stroke: fill, width: font.size / 9 })] : []),
+    ];
   });
 }
 

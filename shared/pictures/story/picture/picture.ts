@@ -4,8 +4,10 @@ import type { NodeId } from "../../../ids.ts";
 import { placeOf } from "../axis.ts";
 import type { Story } from "../types.ts";
 import { ambiguityOf, coversOf } from "./ambiguity.ts";
+import { drawNumbersBeside } from "./band-numbers.ts";
 import { drawBars } from "./draw-bars.ts";
 import { drawBreaches } from "./draw-breaches.ts";
+import { drawClocks } from "./draw-clocks.ts";
 import { drawDecision } from "./draw-decision.ts";
 import { drawFaults } from "./draw-faults.ts";
 import { drawGaps } from "./draw-gaps.ts";
@@ -79,6 +81,8 @@ function drawn(sheet: Sheet): Picture {
     drawNext,
     drawGaps,
     drawMarks,
+    drawClocks,
+    drawNumbersBeside,
     drawDecision,
     drawLogs,
     drawMoments,

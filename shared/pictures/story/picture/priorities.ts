@@ -41,6 +41,8 @@ export const priorities = {
   edgeCaption: 50,
   value: 45,
   event: 40,
+  everyClock: 35,
+  versionBeside: 35,
   oldValue: 25,
   role: 20,
   eventWithBar: 18,

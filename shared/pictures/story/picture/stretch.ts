@@ -7,7 +7,9 @@ import { lettersWide } from "../../../text/abbreviate.ts";
 import { lowerBound } from "../../../trace/event-log.ts";
 import { isWritten } from "../../../trace/imported/imported.ts";
 import { hasWordBands } from "../lanes.ts";
-import type { Bar, Interval, Story, ValueBand } from "../types.ts";
+import { shownClock } from "../numbering.ts";
+import type { Bar, Interval, Story, Value, ValueBand } from "../types.ts";
+import { firstBands } from "../versions.ts";
 
 /** The words have their room when one unit of the stretched axis is at least this many font sizes long. */
 export const readableZoom = 1.5;
@@ -38,13 +40,53 @@ export const plainUnitOf = ({ isDemonstration }: Story): number => (isDemonstrat
 
 const lengthOf = (text: string): number => lettersWide(text) * 0.57 + 1.2;
 
-/** The words of a band stand between two marks of its lane: at the end of the story, or where most room is. */
-function bandNeed({ from, to, values }: ValueBand, marks: readonly { readonly x: number }[]): Need {
+/** The parts of a band between the marks of its lane. */
+function partsOf({ from, to }: ValueBand, marks: readonly { readonly x: number }[]): Interval[] {
   const stops = [from, ...marks.map(({ x }) => x).filter((x) => from < x && x < (to ?? Infinity))];
-  const parts = stops.map((x, index) => ({ from: x, to: stops[index + 1] ?? to ?? Infinity }));
-  const widest = parts.reduce((best, part) => (part.to - part.from >= best.to - best.from ? part : best));
-  return { ...widest, length: Math.max(...values.map(({ text }) => lengthOf(text))) + 1.4 };
+  return stops.map((x, index) => ({ from: x, to: stops[index + 1] ?? to }));
 }
+
+const widthOf = ({ from, to }: Interval): number => (to ?? Infinity) - from;
+
+/** In multiples of the font size: how much the numbers of versions may add to a story. The latest get it. */
+const numbersLengthMax = 48;
+
+/**
+ * The words of a band stand between two marks of its lane: at the end of the story, or where most room is. With their
+ * numbers, they stand right behind the step that stored them.
+ */
+function bandNeeds(story: Story): Need[] {
+  const lanes = Map.groupBy(story.marks, ({ node }) => node);
+  const numbersLength = ({ id }: Value): number => {
+    const text = story.numbers?.get(id);
+    return text === undefined ? 0 : lettersWide(text) * 0.52 + 0.8;
+  };
+  const numbered = new Set<ValueBand>();
+  let left = numbersLengthMax;
+  for (const band of firstBands(story, story.bands).reverse()) {
+    left -= Math.max(...band.values.map(numbersLength));
+    if (left >= 0) numbered.add(band);
+  }
+  return story.bands.map((band) => {
+    const [parts, hasNumbers] = [partsOf(band, lanes.get(band.node) ?? []), numbered.has(band)];
+    const part = hasNumbers
+      ? parts[0]!
+      : parts.reduce((best, each) => (widthOf(each) >= widthOf(best) ? each : best));
+    const lengths = band.values.map(
+      (value) => lengthOf(value.text) + (hasNumbers ? numbersLength(value) : 0),
+    );
+    return { ...part, length: Math.max(...lengths) + 1.4 };
+  });
+}
+
+/** Neighbours can take different sides of their lane, so a clock needs less than its length. */
+const clockNeeds = (story: Story): Need[] =>
+  story.clocks === "events"
+    ? apart(story.marks.map((mark) => ({ ...mark, text: shownClock(story, [], mark).text }))).map((need) => ({
+        ...need,
+        length: need.length * 0.6,
+      }))
+    : [];
 
 /** Keeps the words at these places of one lane apart. */
 const apart = (
@@ -67,9 +109,10 @@ const tickNeeds = (bars: readonly Bar[]): Need[] =>
     return from === to ? { from, to: next, length: lengthOf(words) + 1 } : [];
   });
 
-function needsOf({ marks, bars, bands, roles, faults, stubs, look }: Story): Need[] {
-  if (hasWordBands(look)) return [];
-  const [lanes, asked] = [Map.groupBy(marks, ({ node }) => node), new Set(bars.map((bar) => bar.asked))];
+function needsOf(story: Story): Need[] {
+  const { marks, bars, roles, faults, stubs, look } = story;
+  if (hasWordBands(look)) return clockNeeds(story);
+  const asked = new Set(bars.map((bar) => bar.asked));
   const labelled = marks.filter((mark) => mark.label !== null && !asked.has(mark) && !isWritten(mark.lead));
   const losses = stubs.filter(({ fate }) => fate === "cut" || fate === "lost");
   const onLanes = [
@@ -89,7 +132,8 @@ function needsOf({ marks, bars, bands, roles, faults, stubs, look }: Story): Nee
     ...stubs.flatMap(({ from, waiting }) =>
       waiting ? { from: from.x, to: null, length: waitingLength } : [],
     ),
-    ...bands.map((band) => bandNeed(band, lanes.get(band.node) ?? [])),
+    ...bandNeeds(story),
+    ...clockNeeds(story),
     ...apart(onLanes.sort((a, b) => a.x - b.x)),
     ...apart(losses.map(({ from: { node, x } }) => ({ node, x, text: `to ${node}: lost` }))),
   ];

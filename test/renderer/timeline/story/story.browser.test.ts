@@ -70,6 +70,19 @@ it("zooms at the pointer, pans, and returns to the present", async () => {
   await expect.poll(() => xOf("bread")).toBe(bread);
 });
 
+it("shows version vectors, the clock of every mark, or neither", async () => {
+  const numbers = async () => (await texts()).filter((text) => /^[{⟨]/.test(text));
+  const choose = (name: string) => real.page.getByRole("radio", { name, exact: true }).click();
+  await real.page.keyboard.press("Escape");
+  await expect.poll(numbers).toEqual(expect.arrayContaining(["{node-1: 2}", "{node-1: 1, node-5: 1}"]));
+  await real.command("Clocks: show the vector clock of each event");
+  await expect.poll(numbers).toContain("⟨1,0,0,0,0⟩");
+  expect((await numbers()).filter((text) => text.startsWith("{"))).toEqual([]);
+  await choose("off");
+  await expect.poll(numbers).toEqual([]);
+  await choose("versions");
+});
+
 it("draws nothing after the time cursor", async () => {
   await real.page.keyboard.press("Escape");
   const cut = real.running.pushed.find(({ name }) => name === "partition")!;
