@@ -90,6 +90,7 @@ changes:
       until: they meet
       picture:
         diagram:
+          versions: true
           say:
             {
               first: "write “{value}”",

@@ -60,7 +60,8 @@ proof:
   asked: [read]
   look: [milk, bread, read]
   until: read
-  picture: { diagram: { concurrent: [milk, bread], say: { read: { note: kept as siblings } } } }
+  picture:
+    { diagram: { versions: true, concurrent: [milk, bread], say: { read: { note: kept as siblings } } } }
 why:
   - caption: The reader merges the two. This write has seen both values, so it replaces both.
     look: [merged, merged at B]

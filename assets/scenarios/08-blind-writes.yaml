@@ -4,7 +4,7 @@ lesson: 8
 summary: Two clients write through one server, and neither has read.
 setting: >
   Each version of a key has a vector with one counter for each server, and replaces those with a lower vector. Here
-  A is the only server. It counts all its events, also those that are not drawn.
+  A is the only server.
 predict: Ann writes, and then Bob. Neither has read the key. What is left?
 choices: [Both values as siblings, Only Ann's value, Only Bob's value]
 right: Only Bob's value
@@ -41,16 +41,17 @@ expect:
   - lost-writes: { key: cart, count: 1 }
 picture:
   diagram:
+    versions: true
     say:
-      milk: { text: Ann writes milk, note: "version {dot}" }
-      bread: { text: Bob writes bread, note: "version {dot}" }
+      milk: Ann writes milk
+      bread: Bob writes bread
 proof:
   asked: [read]
   look: [milk, bread, read]
   picture:
     diagram:
       say:
-        bread: { text: Bob writes bread, note: "higher version {dot}" }
+        bread: { text: Bob writes bread, note: higher version vector }
         read: { note: milk is lost unread, tone: bad }
 why:
   - caption: The counter says in which order the writes reached A. It cannot say what Bob had read.
@@ -68,8 +69,8 @@ changes:
       picture:
         diagram:
           say:
-            milk: { text: Ann writes milk, note: "{dot}, has read nothing" }
-            bread: { text: Bob writes bread, note: "{dot}, has read nothing" }
+            milk: { text: Ann writes milk, note: has read nothing }
+            bread: { text: Bob writes bread, note: has read nothing }
             read: { tone: good }
     expect:
       - operations: { as: read, values: [milk, bread], count: 1 }

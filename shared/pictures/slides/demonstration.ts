@@ -73,6 +73,7 @@ function diagramAt(moments: Moments, moment: RecordedEvent, named: ReadonlyMap<R
   const script: Script = {
     keys: keysAt(moments.eventLog, past),
     clients: names,
+    hasVersions: true,
     ...(start && { from: start }),
   };
   const withRows = (scale: Diagram, more: Script) =>

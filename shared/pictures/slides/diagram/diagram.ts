@@ -5,6 +5,7 @@ import { type Lane, slideRowsOf } from "../../story/picture/rows.ts";
 import { type Frame, plotOf, type SlideFrame } from "../../story/picture/sheet.ts";
 import { descriptionOf } from "../../story/summary.ts";
 import type { Story } from "../../story/types.ts";
+import { lastVersions } from "../../story/versions.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type Canvas, type Counts, type Drawn, type Figure, sizeMin } from "../types.ts";
@@ -155,9 +156,12 @@ export class Diagram implements Figure {
     const lastRoles = this.#whole.roles.filter(
       ({ from, to }) => isCompact && to === null && from >= span * 0.8,
     );
+    const versions = lastVersions(this.#whole).filter(({ length }) => length * em < plot.right * 0.6);
     const widest = Math.max(
       0,
-      ...[...held, ...lastRoles].map(({ text }) => canvas.measure(text, { size: em * 1.05, weight: 650 })),
+      ...[...[...held, ...lastRoles].map(({ text }) => text), ...versions].map((text) =>
+        canvas.measure(text, { size: em * 1.05, weight: 650 }),
+      ),
     );
     const free = plot.right - plot.left - before - Math.max(em * room.behind, widest + em * 2.2);
     const unit = Math.min(em * room.unit, Math.max(free, em) / span);

@@ -67,6 +67,7 @@ export function scriptOf(options: DiagramOptions, shot: Shot): Script {
     hasRoles: options.roles,
     states: options.states,
     clocks: options.clocks,
+    hasVersions: options.versions,
     cone: one(options.cone),
     concurrent: all(options.concurrent),
     next: all(options.next),

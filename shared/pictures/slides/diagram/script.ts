@@ -58,6 +58,8 @@ export interface Script {
   /** The fields of the nodes that stand beside their lanes. */
   readonly states?: readonly ShownField[] | undefined;
   readonly clocks?: Clocks | undefined;
+  /** Whether values show their version vectors, tags, timestamps, or terms and indexes. */
+  readonly hasVersions?: boolean | undefined;
   /** The names of events, by their ids. With these, the words of a mark and its clock are one label. */
   readonly names?: ReadonlyMap<number, string>;
   /** Changes the text of a clock, or with null leaves it out. */

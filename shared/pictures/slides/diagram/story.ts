@@ -72,6 +72,7 @@ export function chosenBy(eventLog: EventLog, script: Script): Chosen {
     // A slide has its own words for a broken property.
     violations: [],
     countsHeld: false,
+    clocks: script.hasVersions === true ? "versions" : undefined,
     isRoomy: true,
     turnsAtMarks: script.drawsCauses === true,
     from: begin,

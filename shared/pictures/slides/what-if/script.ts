@@ -101,10 +101,20 @@ export function scriptFor(drawing: Drawing, rows: readonly Row[]): Script {
   const { scenario, eventLog, start } = run;
   const named = rows.flatMap((row) => eventsOfRow(run, row[side]));
   const decided = withChains(run, decision === undefined ? [] : [decision.event], 2);
-  const { keys, hide, also, colours, clocks, states, clients, say = {} } = scenario.picture?.diagram ?? {};
+  const {
+    keys,
+    hide,
+    also,
+    colours,
+    clocks,
+    versions,
+    states,
+    clients,
+    say = {},
+  } = scenario.picture?.diagram ?? {};
   const shot = { scenario, eventLog, whole: eventLog, start, look: [], labelled: () => undefined };
   const { whole: _, ...author } = scriptOf(
-    withoutAbsent({ keys, hide, also, colours, clocks, states, clients }),
+    withoutAbsent({ keys, hide, also, colours, clocks, versions, states, clients }),
     shot,
   );
   const changes = changesIn(drawing);

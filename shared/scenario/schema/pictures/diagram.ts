@@ -54,6 +54,11 @@ export const diagramSchema = z
         "Fields that are shown beside each lane: those of an algorithm's state and disk, or Raft's role, term, vote, votes, leader, log, commit and copies.",
       ),
     clocks: z.enum(["none", "lamport", "vector"]),
+    versions: z
+      .boolean()
+      .describe(
+        "Whether values show their version vectors, or else their tags, timestamps, or terms and indexes.",
+      ),
     cone: label.describe("The light cone of this event."),
     concurrent: pair,
     next: pair.describe("A request that was answered, and one that began after that."),
