@@ -1243,6 +1243,7 @@ export type CommandParams = {
           axis?: 1 | 2 | 3 | undefined;
           membership?: boolean | undefined;
           detail?: "everything" | "messages" | "story" | undefined;
+          clocks?: "events" | "off" | "versions" | undefined;
           episodes?:
             | {
                 title: string;
