@@ -9,7 +9,7 @@ import type {
   LabState,
 } from "../../shared/contract/contract.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
-import { asKey, type TimeMs } from "../../shared/ids.ts";
+import { asKey, type NodeId, type TimeMs } from "../../shared/ids.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { Causality } from "../../shared/trace/order/causality.ts";
 import { isSimulatedLab } from "../../shared/trace/cluster.ts";
@@ -117,6 +117,8 @@ export interface LabStore extends Prefs {
   /** Null while the views follow the latest request. Views read it through ./subject.ts. */
   readonly subject: ChosenSubject | null;
   readonly selection: Selection | null;
+  /** The node whose perspective the timeline and the map show; null for the whole cluster. */
+  readonly seenBy: NodeId | null;
   /** A second chosen event, from which the distance to the selected one is measured. */
   readonly anchor: number | null;
   /** The text of the search field. The timeline marks the events that match. */
@@ -276,6 +278,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   stoppedAt: 0,
   subject: null,
   selection: null,
+  seenBy: null,
   anchor: null,
   search: "",
   marked: new Set(),

@@ -43,6 +43,14 @@ export function verdictText(verdict: Verdict, belief: MemberStatus): string {
   }
 }
 
+/** What one node believes about another, as its perspective says it. */
+export const beliefLabels: Readonly<Record<MemberStatus, string>> = {
+  alive: "believed alive",
+  suspect: "suspected",
+  dead: "declared dead",
+  left: "has left",
+};
+
 /** True when running observers disagree about a node. */
 export function isSplit(beliefs: readonly MemberStatus[]): boolean {
   return new Set(beliefs).size > 1;

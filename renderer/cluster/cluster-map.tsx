@@ -3,6 +3,7 @@ import { Network } from "lucide-react";
 import { type ComponentProps, useMemo, useRef, useState } from "react";
 import { modelAt, type SessionModel } from "../../shared/trace/state/model.ts";
 import { act, linkRefusal } from "../actions/act.ts";
+import { perspectiveItem } from "../actions/perspective.ts";
 import { useDiskFaults, useWrongClocks } from "../actions/use-faults.ts";
 import { colourOf } from "../base/colours.ts";
 import { useRefusal } from "../base/joined.ts";
@@ -69,6 +70,7 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   const stage = useRef<HTMLDivElement>(null);
   const selection = useLateSelection();
   const isLive = useLab((state) => state.mode.kind === "live");
+  const seenBy = useLab((state) => state.seenBy);
   const [entries, setEntries] = useState<readonly MenuEntry[]>([]);
   const [dialog, setDialog] = useState<{ readonly from: string; readonly to: string } | null>(null);
   const copies = useCopies(model, useShownKeys());
@@ -77,7 +79,7 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   const { map } = kindIn(eventLog);
   const marksOf = map?.marksAt({ eventLog, at: model.at, upTo, held });
   const wrongClocks = useWrongClocks(model);
-  const nodes = factsOf(model, copies, useDiskFaults(model)).map((facts) => ({
+  const nodes = factsOf(model, copies, useDiskFaults(model), seenBy).map((facts) => ({
     ...facts,
     wrongClock: wrongClocks.get(facts.node),
     ...marksOf?.(facts),
@@ -110,7 +112,8 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
     clicked: choose,
     menu(target) {
       choose(target);
-      if (target.node !== null) setEntries(nodeEntries(target.node, nodes, openLink));
+      if (!isLive) setEntries((target.node === null ? names : [target.node]).map(perspectiveItem));
+      else if (target.node !== null) setEntries(nodeEntries(target.node, nodes, openLink));
       else if (target.link !== null) setEntries(linkEntries(target.link.from, target.link.to, openLink));
       else setEntries(backgroundEntries());
     },
@@ -163,11 +166,12 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   const { folded, usual } = placed;
   const room = { ...size, width: size.width - (folded.length > 0 ? foldEms * size.em : 0) };
   const advice = isLive && refusal === null && nodes.length > 1 ? "Drag across links to cut them" : "";
-  const resting = news === null ? mapCaption(copies, sides, links, room) || advice : describeCount(news);
+  const usualCaption = news === null ? mapCaption(copies, sides, links, room) || advice : describeCount(news);
+  const resting = seenBy !== null && model.beliefs.has(seenBy) ? `Beliefs of ${seenBy}` : usualCaption;
 
   return (
     <>
-      {isLive ? <ContextMenu entries={entries}>{drawing}</ContextMenu> : drawing}
+      <ContextMenu entries={entries}>{drawing}</ContextMenu>
       {usual !== null && <UsualValue chip={usual} />}
       <p className={styles["caption"]} data-drawing={gesture?.kind}>
         {gesture === null && folded.length > 0 && <FoldedLabels nodes={folded} />}

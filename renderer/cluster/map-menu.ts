@@ -1,6 +1,7 @@
 /** The context menus of the map: the actions on the node or link that was clicked. */
 import { actionEntries, linkRefusal } from "../actions/act.ts";
 import { nodeMenu } from "../actions/node-menu.ts";
+import { perspectiveItem } from "../actions/perspective.ts";
 import type { ShownNode } from "../base/nodes.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
 
@@ -16,7 +17,7 @@ export function nodeEntries(node: string, nodes: readonly ShownNode[], openLink:
       run: () => openLink(node, other.node),
     })),
   };
-  return nodeMenu(node, others.length > 0 ? [links] : []);
+  return [...nodeMenu(node, others.length > 0 ? [links] : []), "separator", perspectiveItem(node)];
 }
 
 export function linkEntries(from: string, to: string, openLink: OpenLink): MenuEntry[] {

@@ -1,4 +1,6 @@
 /** Everything that the cluster picture says about a node, for the eye and for screen readers. */
+import type { MemberStatus } from "../../shared/events/names.ts";
+import type { NodeId } from "../../shared/ids.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
 import { statusLabel } from "../../shared/trace/faults/labels.ts";
 import { inItsLog } from "../../shared/trace/keys/versions.ts";
@@ -6,12 +8,14 @@ import type { SessionModel } from "../../shared/trace/state/model.ts";
 import type { NodeMarks } from "../base/kind-views.ts";
 import { type ShownNode, shownNodes, mayRun } from "../base/nodes.ts";
 import type { ShownKey } from "../base/shown-key.ts";
-import { type Doubt, doubtsAbout, doubtText } from "./beliefs.ts";
+import { beliefLabels, type Doubt, doubtsAbout, doubtText } from "./beliefs.ts";
 import { type ValueChip, byOwners, chipsOf } from "./value-chips.ts";
 import type { MapLayout } from "./map-layout.ts";
 
 export interface NodeFacts extends ShownNode, NodeMarks {
   readonly doubt: Doubt;
+  /** In the perspective of another node: what that node believes about this one. It replaces the doubts of all. */
+  readonly belief?: MemberStatus | undefined;
   /** Which Raft groups it leads, in words; null for none, and when the lab cannot know. */
   readonly leads: string | null;
   readonly diskFaults: readonly string[];
@@ -25,10 +29,13 @@ export function factsOf(
   model: SessionModel,
   keys: readonly ShownKey[],
   diskFaults: ReadonlyMap<string, readonly string[]>,
+  seenBy: NodeId | null = null,
 ): NodeFacts[] {
   return shownNodes(model).map((shown) => ({
     ...shown,
-    doubt: doubtsAbout(model, shown.node),
+    doubt: seenBy === null ? doubtsAbout(model, shown.node) : { suspect: [], dead: [], of: 0 },
+    ...(seenBy !== null &&
+      seenBy !== shown.node && { belief: model.beliefs.get(seenBy)?.get(shown.node)?.status }),
     leads: shown.status === "unreachable" ? null : readerFor(model.cluster).describeLead(model, shown.node),
     ...(["running", "paused"].includes(shown.status) &&
       readerFor(model.cluster).isStaleLeader(model, shown.node) && { warnings: ["stale leader"] }),
@@ -60,7 +67,7 @@ export function describeNode(facts: NodeFacts): string {
     ...(facts.warnings ?? []),
     ...facts.diskFaults,
     facts.wrongClock ?? null,
-    doubtText(facts.doubt),
+    facts.belief === undefined ? doubtText(facts.doubt) : beliefLabels[facts.belief],
     ...holds,
   ]
     .filter((part) => part !== null)
@@ -76,7 +83,8 @@ export function doubtedAmong(
   { places }: MapLayout,
   isAsked: (node: string) => boolean,
 ): ReadonlySet<string> {
-  const doubted = nodes.filter(({ node, status, doubt }) => {
+  const doubted = nodes.filter(({ node, status, doubt, belief }) => {
+    if (belief !== undefined) return belief !== "alive";
     if (!mayRun(status)) return false;
     const isNamed = (doubter: string) =>
       isAsked(node) || places.get(doubter)?.side === places.get(node)!.side;

@@ -3,7 +3,7 @@ import { nodesLabel, statusLabel } from "../../shared/trace/faults/labels.ts";
 import { isDown } from "../../shared/trace/faults/processes.ts";
 import { inItsLog } from "../../shared/trace/keys/versions.ts";
 import { shortName } from "../base/nodes.ts";
-import { doubtText } from "./beliefs.ts";
+import { beliefLabels, doubtText } from "./beliefs.ts";
 import { byOwners, type ValueChip } from "./value-chips.ts";
 import { ellipsise } from "../../shared/text/abbreviate.ts";
 import { type Extent, textWidth } from "./labels.ts";
@@ -69,7 +69,7 @@ export function labelForms(
       if (isLogged) return [...rows, [{ text: inItsLog, look: "plain" }]];
       return keptFor ? [...rows, ...hintRows("hint", nodesLabel(keptFor), isNarrow)] : rows;
     });
-  const notes = notesOn(facts, showsDoubt);
+  const notes = notesOn(facts, showsDoubt, isCrowded);
   const broken = notes.flatMap(([note]) =>
     note!.text.split(/ (?=by |for |the lab)/).map((text): Row => [{ text, look: note!.look }]),
   );
@@ -111,8 +111,8 @@ function repeatsOwn(group: readonly ValueChip[], all: readonly ValueChip[]): boo
 }
 
 /** The status comes first. */
-function notesOn(facts: NodeFacts, showsDoubt: boolean): Row[] {
-  const { node, status, leads } = facts;
+function notesOn(facts: NodeFacts, showsDoubt: boolean, isCrowded: boolean): Row[] {
+  const { node, status, leads, belief } = facts;
   const notes: Row[] = [];
   const note = (text: string | null, look: NoteTone) => text !== null && notes.push([{ text, look }]);
   if (status === "paused") note(status, "warning");
@@ -127,6 +127,9 @@ function notesOn(facts: NodeFacts, showsDoubt: boolean): Row[] {
   if (facts.diskFaults.length > 0) note("disk fault", "warning");
   note(facts.wrongClock ?? null, "warning");
   if (showsDoubt && !isDown(status) && status !== "starting") note(doubtText(facts.doubt), "warning");
+  // Among many nodes, a belief that is neither bad news nor wrong goes without saying.
+  if (belief !== undefined && !(isCrowded && belief === "alive" && status === "running"))
+    note(beliefLabels[belief], belief === "alive" ? "plain" : "warning");
   return notes;
 }
 

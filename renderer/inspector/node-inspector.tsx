@@ -10,6 +10,7 @@ import { actionOf, perform } from "../actions/act.ts";
 import type { Action } from "../actions/actions.ts";
 import { showStorage } from "../actions/disk-commands.ts";
 import { nodeMenu } from "../actions/node-menu.ts";
+import { togglePerspective } from "../actions/perspective.ts";
 import { useFaults } from "../actions/use-faults.ts";
 import { isSupported, useFeature } from "../base/features.ts";
 import { liveKind, useKind } from "../base/kind-views.ts";
@@ -42,6 +43,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
     (state) => !isSimulated(state) && !isJoined(state.eventLog) && isSupported({ needs: ["storage"] }, state),
   );
   const name = useLab(({ eventLog }) => laneName(eventLog, node));
+  const isSeenBy = useLab(({ seenBy }) => seenBy === node);
   const known = model.nodes.get(node);
   const own = sentence?.(node, model, labStore.getState().eventLog) ?? null;
   const held = heldSize(useHeld(model.at), (...ends) => ends.includes(node));
@@ -63,6 +65,11 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
       </header>
       {State && <State node={node} />}
       {live !== undefined && <Actions node={node} />}
+      <div className={styles["actions"]}>
+        <Button aria-pressed={isSeenBy} onClick={() => togglePerspective(node)}>
+          As seen by this node
+        </Button>
+      </div>
       <Faults faults={faults.filter(({ kind }) => kind !== "process")} of={node} />
       {Facts && <Facts node={node} />}
       <Gaps node={node} until={model.at} />

@@ -3,7 +3,7 @@ import { defaultCluster } from "../../shared/trace/cluster.ts";
 import { oneOfSeveral, runCommand, type WindowCommand } from "../base/commands.ts";
 import { isKindPlace, placesWith } from "../base/places.ts";
 import { details, themes } from "../base/prefs.ts";
-import { type LabStore, showsMembership } from "../base/store.ts";
+import { labStore, type LabStore, showsMembership } from "../base/store.ts";
 import { kindViews } from "../kinds/index.ts";
 import { listCards } from "../lessons/progress.ts";
 import { outlineCommands } from "../outline/commands.ts";
@@ -43,6 +43,8 @@ export function shrink(state: LabStore): void {
 
 /** What Escape does now: it undoes one thing, the outermost first. Null when there is nothing to undo. */
 function escapeOf(state: LabStore): (() => void) | null {
+  const showsTimeline = (state.place === "lab" || isKindPlace(state.place)) && state.enlarged !== "view";
+  if (state.seenBy !== null && showsTimeline) return () => labStore.setState({ seenBy: null });
   if (state.lecture !== "off") return () => state.setLecture("off");
   if (isKindPlace(state.place) && state.selection !== null) return () => state.select(null);
   if (state.place !== "lab") return null;

@@ -1,5 +1,6 @@
 /** The context menu of the timeline, for an event, a lane or a moment. */
 import { nodeMenu } from "../actions/node-menu.ts";
+import { perspectiveItem } from "../actions/perspective.ts";
 import { hasRecord, showRecord, showRecordLabel } from "../actions/show-record.ts";
 import { runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
@@ -41,6 +42,7 @@ export function entriesFor(at: TimelineTarget | null): readonly MenuEntry[] {
       ...(mode.kind === "live"
         ? [...nodeMenu(at.node), { label: "Lane", entries: laneEntries() }]
         : laneEntries()),
+      perspectiveItem(at.node),
     );
   const from = at?.kind === "time" ? at.at : at?.kind === "event" ? eventLog.event(at.id)?.at : undefined;
   if (from !== undefined) {

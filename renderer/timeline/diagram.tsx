@@ -15,7 +15,7 @@ import { measureOf } from "./measure.ts";
 import { besideOf, nearestIn, stepFrom } from "./navigation/navigate.ts";
 import styles from "./timeline.module.css";
 import { type ShowHover, Tooltip } from "./tooltip.tsx";
-import type { EngineInput, TimelineHandle, TimelineSelection, TimelineTarget } from "./types.ts";
+import type { EngineInput, SeenClock, TimelineHandle, TimelineSelection, TimelineTarget } from "./types.ts";
 
 /** The parts of the input for which {@link inputOf} has a default. */
 type Optional =
@@ -25,6 +25,7 @@ type Optional =
   | "clocksFrom"
   | "scale"
   | "anchor"
+  | "seenBy"
   | "annotations"
   | "unfolding";
 
@@ -34,6 +35,7 @@ export interface DiagramProps extends Omit<EngineInput, Optional>, Partial<Pick<
   readonly onFollowChange: (follow: boolean) => void;
   /** Is called whenever another range of time is in view. */
   readonly onLook?: (from: TimeMs, to: TimeMs) => void;
+  readonly onSeen?: (clock: SeenClock) => void;
   readonly onSelect: (selection: TimelineSelection | null) => void;
   /** When absent, lanes and notes cannot be changed with the pointer. */
   readonly edits?: Edits;
@@ -70,6 +72,7 @@ export function Diagram({ ref, ...props }: DiagramProps) {
     const made = new Engine(sheets, inputOf(latest.current), {
       onFollowChange: (follow) => latest.current.onFollowChange(follow),
       onLook: (from, to) => latest.current.onLook?.(from, to),
+      onSeen: (clock) => latest.current.onSeen?.(clock),
     });
     engine.current = made;
     const letGo = attachGestures(sheets, made, handsOf(latest, hover));
@@ -151,6 +154,7 @@ function inputOf(props: Given): EngineInput {
     unfolding: props.unfolding === true,
     matches,
     anchor: props.anchor ?? null,
+    seenBy: props.seenBy ?? null,
     annotations: props.annotations ?? noAnnotations,
   };
 }
@@ -262,7 +266,8 @@ function onKey(key: string, engine: Engine, props: Given): boolean {
       engine.camera.panShare(key === "PageUp" ? -0.8 : 0.8);
       return true;
     case "Escape":
-      if (engine.chosen === null && props.selection === null) return false;
+      // The window leaves a perspective before it clears the selection.
+      if (engine.chosen === null && (props.selection === null || props.seenBy != null)) return false;
       if (engine.chosen === null) props.onSelect(null);
       engine.choose(null);
       return true;

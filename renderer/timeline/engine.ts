@@ -9,6 +9,7 @@ import type { Note } from "../../shared/contract/annotations.ts";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import { type Band, bands, bandsUntil } from "../../shared/trace/faults/bands.ts";
 import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
+import { lowerBound } from "../../shared/trace/event-log.ts";
 import { selectedId, selectedEvent } from "../base/store.ts";
 import { BeliefIndex } from "./belief-index.ts";
 import { Camera } from "./navigation/camera.ts";
@@ -27,6 +28,7 @@ import { type NoteBox, paintNotes } from "./paint/paint-notes.ts";
 import type { LaneEnd, Picture } from "./paint/picture.ts";
 import { Thinning } from "./thinning.ts";
 import { paintOverlay } from "./paint/paint-overlay.ts";
+import { clockParts } from "./paint/paint-labels.ts";
 import { paintScene } from "./paint/paint.ts";
 import { type Scene, sceneOf } from "./scene.ts";
 import { duration, elapsed } from "../base/format.ts";
@@ -34,7 +36,7 @@ import { ticksOf } from "./navigation/ticks.ts";
 import type { Unread } from "./paint/paint-unread.ts";
 import { Tracks } from "./lanes/tracks.ts";
 import { pxOf, valueAt } from "./navigation/view.ts";
-import type { EngineInput } from "./types.ts";
+import type { EngineInput, SeenClock } from "./types.ts";
 
 export interface Sheets {
   readonly root: HTMLElement;
@@ -48,6 +50,8 @@ export interface Watcher {
   onFollowChange(follow: boolean): void;
   /** This range of time is in view. */
   onLook(from: TimeMs, to: TimeMs): void;
+  /** Is called after each picture in the perspective of one node. */
+  onSeen?(clock: SeenClock): void;
 }
 
 const emptyScene: Scene = {
@@ -316,8 +320,11 @@ export class Engine {
       radius: this.radius,
       selection,
     };
+    const viewpoint = this.#viewpoint;
+    if (viewpoint !== undefined) this.#sayClock(viewpoint);
     this.scene = sceneOf({
       ...shared,
+      viewpoint,
       eventLog,
       causality: cones,
       matches,
@@ -355,6 +362,23 @@ export class Engine {
       notes.map((note) => ({ note, ...this.#pointOf(note) })),
     );
     this.#isOverlayStale = true;
+  }
+
+  /** See `SceneInput`. */
+  get #viewpoint(): RecordedEvent | null | undefined {
+    const { seenBy, cursor } = this.#input;
+    if (seenBy === null) return undefined;
+    const events = this.tracks.of(seenBy)?.events ?? [];
+    return events[lowerBound(events, ({ at }) => at <= (cursor ?? Infinity)) - 1] ?? null;
+  }
+
+  #sayClock(event: RecordedEvent | null): void {
+    const clock = event && this.countedClock(event);
+    const parts = clock && clockParts(clock, null, this.#lanes);
+    this.#watcher.onSeen?.({
+      hasEvent: event !== null,
+      text: parts && parts.map(({ text }) => text).join(""),
+    });
   }
 
   get #bands(): readonly Band[] {

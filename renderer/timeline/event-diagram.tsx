@@ -2,6 +2,7 @@
 import { type Ref, useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { labLane } from "../../shared/events/event.ts";
+import { Causality } from "../../shared/trace/order/causality.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { useShownAxis } from "../base/session/imported.ts";
 import { usePointed } from "../base/pointed.ts";
@@ -10,6 +11,8 @@ import { useDensity } from "../base/use-density.ts";
 import { ConeKey } from "./cone-key.tsx";
 import { Diagram } from "./diagram.tsx";
 import type { Edits } from "./navigation/gestures.ts";
+import { passes } from "./lanes/tracks.ts";
+import { useSeenClock } from "./shown.ts";
 import { Legend } from "./legend.tsx";
 import styles from "./timeline.module.css";
 import type { TimelineHandle, TimelineTarget } from "./types.ts";
@@ -62,7 +65,7 @@ function useUnread() {
 
 export function EventDiagram(props: LevelProps) {
   const state = useLab(useShallow(steadyPart));
-  const { eventLog, selection } = state;
+  const { eventLog, selection, seenBy, causality } = state;
   const annotations = useAnnotations();
   const membership = useLab(showsMembership);
   const isHappening = useLab(isGoingOn);
@@ -70,7 +73,14 @@ export function EventDiagram(props: LevelProps) {
   const key = usePointed((pointed) => pointed.only);
   const filter = useMemo(() => ({ membership, key }), [membership, key]);
   const scale = useScale(filter);
-  const cones = useLab(conesOf);
+  const usualCones = useLab(conesOf);
+  const isPerspective = seenBy !== null;
+  // A perspective counts exactly the messages that this level draws.
+  const drawnCones = useMemo(() => {
+    if (!isPerspective) return null;
+    if (filter.membership && filter.key === null) return causality;
+    return new Causality(eventLog, (receive) => passes(receive, filter));
+  }, [isPerspective, eventLog, causality, filter]);
   const { isUnread, onLook } = useUnread();
   const density = useDensity();
   const axis = useShownAxis();
@@ -81,8 +91,10 @@ export function EventDiagram(props: LevelProps) {
         session={state.session}
         eventLog={eventLog}
         density={density}
-        causality={state.causality}
-        cones={cones}
+        causality={causality}
+        cones={drawnCones ?? usualCones}
+        seenBy={seenBy}
+        onSeen={useSeenClock.setState}
         clocksFrom={state.clocksFrom}
         tokens={tokens}
         live={isHappening}
@@ -107,7 +119,9 @@ export function EventDiagram(props: LevelProps) {
         </p>
       )}
       <Legend />
-      {selection?.kind === "event" && eventLog.event(selection.id)?.node !== labLane && <ConeKey />}
+      {!isPerspective && selection?.kind === "event" && eventLog.event(selection.id)?.node !== labLane && (
+        <ConeKey />
+      )}
     </>
   );
 }

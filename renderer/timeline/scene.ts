@@ -79,6 +79,8 @@ export interface SceneInput extends Stretch {
   readonly selection: TimelineSelection | null;
   readonly matches: ReadonlySet<number>;
   readonly isWarned: (event: RecordedEvent) => boolean;
+  /** In the perspective of one node: its latest event, or null before its first. Only that event's past is drawn. */
+  readonly viewpoint?: RecordedEvent | null | undefined;
   readonly foldsChains?: boolean;
   /** The factor by which the picture is thinned out (thinning.ts). */
   readonly thinning?: number;
@@ -196,8 +198,8 @@ export function standingOf(
   cone: Scene["cone"],
   selection: TimelineSelection | null,
 ): ConeSide {
-  if (selection?.kind !== "event" || cone === null) return "none";
-  if (event.id === selection.id) return "self";
+  if (cone === null) return "none";
+  if (selection?.kind === "event" && event.id === selection.id) return "self";
   const bounds = cone.get(event.node);
   if (bounds === undefined) return "concurrent";
   if (bounds.lastPast !== null && programOrder(event, bounds.lastPast) <= 0) return "past";
@@ -206,14 +208,17 @@ export function standingOf(
 }
 
 function coneOf(input: SceneInput): Scene["cone"] {
-  const { causality, eventLog, selection, tracks } = input;
-  const event = selection?.kind === "event" ? eventLog.event(selection.id) : undefined;
+  const { causality, eventLog, selection, tracks, viewpoint } = input;
+  if (viewpoint === null) return new Map();
+  const event = viewpoint ?? (selection?.kind === "event" ? eventLog.event(selection.id) : undefined);
   // No message leads to or from the lab's own actions, so they have no light cone.
   if (event === undefined || event.node === labLane) return null;
   const px = (event: RecordedEvent | null) => (event === null ? null : pxAt(input, tracks.xOf(event)));
   const cone = new Map<NodeId, ConeBounds>();
-  for (const [node, { lastPast, firstFuture }] of causality.cone(event.id))
+  for (const [node, edge] of causality.cone(event.id)) {
+    const [lastPast, firstFuture] = [edge.lastPast, viewpoint === undefined ? edge.firstFuture : null];
     cone.set(node, { lastPast, firstFuture, past: px(lastPast), future: px(firstFuture) });
+  }
   return cone;
 }
 

@@ -1,5 +1,6 @@
 /** The timeline at the chosen level of detail. The window's keys move it. */
 import { useEffect, useState } from "react";
+import { perspectiveCommand } from "../actions/perspective.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { registerCommands } from "../base/commands.ts";
 import { useFollowedTrace } from "../base/session/imported.ts";
@@ -13,6 +14,7 @@ import { EventDiagram } from "./event-diagram.tsx";
 import type { Edits } from "./navigation/gestures.ts";
 import { laneCommands, moveLane, toggleGroup } from "./lanes/lane-commands.ts";
 import { commandOfNote, noteCommands, openNote } from "./notes.ts";
+import { PerspectiveBar } from "./perspective-bar.tsx";
 import { shownTimeline as handle } from "./shown.ts";
 import { StoryDiagram } from "./story/story-diagram.tsx";
 import styles from "./timeline.module.css";
@@ -84,6 +86,7 @@ export function Timeline() {
   const marked = useLab((state) => state.marked);
   const frame = useLab((state) => state.frame);
   const selected = useLab(selectedId);
+  const seenBy = useLab((state) => state.seenBy);
   const waitsFor = useLab(waitsForOf);
   const annotations = useAnnotations();
   const found = useMatches(eventLog, search);
@@ -119,6 +122,7 @@ export function Timeline() {
     [],
   );
   useEffect(() => registerCommands(annotations.notes.map(commandOfNote)), [annotations.notes]);
+  useEffect(() => registerCommands(lanes.map(perspectiveCommand)), [lanes]);
 
   const onContextMenu = (target: TimelineTarget) => {
     if (target.kind !== "time") select(target);
@@ -127,15 +131,18 @@ export function Timeline() {
   const Level = isStory ? StoryDiagram : EventDiagram;
   const level = { matches: search.trim() === "" ? marked : found, waitsFor, edits, onContextMenu };
   return (
-    <ContextMenu entries={entries}>
-      <div className={styles["room"]} data-timeline>
-        <Level ref={handle} {...level} />
-        {lanes.length > 0 && lanes.every((node) => annotations.lanes.hidden.includes(node)) && (
-          <p className={styles["unread"]}>All lanes are hidden. Shift+V shows them again.</p>
-        )}
-        <ReadingNotices />
-      </div>
-    </ContextMenu>
+    <div className={styles["withBar"]}>
+      {seenBy !== null && <PerspectiveBar node={seenBy} />}
+      <ContextMenu entries={entries}>
+        <div className={styles["room"]} data-timeline>
+          <Level ref={handle} {...level} />
+          {lanes.length > 0 && lanes.every((node) => annotations.lanes.hidden.includes(node)) && (
+            <p className={styles["unread"]}>All lanes are hidden. Shift+V shows them again.</p>
+          )}
+          <ReadingNotices />
+        </div>
+      </ContextMenu>
+    </div>
   );
 }
 

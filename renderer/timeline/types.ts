@@ -1,6 +1,6 @@
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { Annotations } from "../../shared/contract/annotations.ts";
-import type { TimeMs } from "../../shared/ids.ts";
+import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import type { Causality } from "../../shared/trace/order/causality.ts";
 import type { Density } from "../../shared/trace/state/density.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
@@ -81,6 +81,14 @@ export interface TimelineCanvas {
   paintOn(ctx: CanvasRenderingContext2D): void;
 }
 
+/** The clock of a node at the time cursor. */
+export interface SeenClock {
+  /** False before the node's first drawn event. */
+  readonly hasEvent: boolean;
+  /** Null when it cannot be counted. */
+  readonly text: string | null;
+}
+
 export interface EngineInput {
   /** Id of the session. Another part of the same session keeps the view. */
   readonly session: string | null;
@@ -104,6 +112,8 @@ export interface EngineInput {
   readonly scale: Scale;
   readonly filter: TimelineFilter;
   readonly selection: TimelineSelection | null;
+  /** The node whose causal past at the cursor is drawn, in place of the cone of the selection. */
+  readonly seenBy: NodeId | null;
   /** The event from which the ruler measures to the selected one. */
   readonly anchor: number | null;
   readonly annotations: Annotations;

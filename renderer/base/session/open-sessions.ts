@@ -155,6 +155,7 @@ export class OpenSessions implements Readings {
       following: true,
       subject: null,
       selection: null,
+      seenBy: null,
       anchor: null,
       marked: new Set(),
       frame: null,
@@ -166,7 +167,14 @@ export class OpenSessions implements Readings {
   #showNothing(): void {
     this.shown?.feed.stop();
     this.shown = null;
-    labStore.setState({ ...emptyHistory(), session: null, loading: null, cursor: null, selection: null });
+    labStore.setState({
+      ...emptyHistory(),
+      session: null,
+      loading: null,
+      cursor: null,
+      selection: null,
+      seenBy: null,
+    });
     this.#scheduleFlush();
   }
 

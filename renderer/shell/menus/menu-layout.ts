@@ -127,6 +127,7 @@ const timeline: readonly Spot[] = [
   named("show.sql", "Query with SQL"),
   "-",
   submenu("Detail", "detail.*", "-", named("membership", "Membership chatter")),
+  submenu("Perspective", "perspective.*"),
   submenu("Axis", "axis.*", "-", "fold.idle", "fold.chains"),
   submenu(
     "Move",

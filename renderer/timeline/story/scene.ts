@@ -56,6 +56,7 @@ export interface Given {
   readonly isOrdered?: boolean;
   readonly guessedCones?: Focus["guessedCones"];
   readonly next?: Focus["next"];
+  readonly past?: Focus["past"];
   /** That of the step by hand that is shown. */
   readonly decision?: Decision | null;
   readonly isComplete: boolean;
@@ -175,6 +176,7 @@ function focusOf({
   isOrdered,
   guessedCones,
   next,
+  past,
   decision,
 }: Given): Focus {
   const selected = [...new Set(ids.flatMap((id) => story.markOf.get(id) ?? []))];
@@ -186,7 +188,7 @@ function focusOf({
       ...(marked.size === 0
         ? []
         : story.marks.filter(({ events }) => events.some(({ id }) => marked.has(id)))),
-      ...(deciding === undefined ? [] : [deciding]),
+      ...[deciding, past?.mark].filter((mark) => mark !== undefined),
     ]),
     decided: deciding && { mark: deciding, action: decision!.action },
     request: (selected.length === 1 ? null : request) ?? latest?.request ?? null,
@@ -196,6 +198,7 @@ function focusOf({
     isOrdered,
     guessedCones,
     next,
+    past,
   };
 }
 

@@ -1,5 +1,6 @@
 /** The story level of the timeline. */
 import { useCallback, useEffect, useMemo, useState } from "react";
+import { causalPastOf } from "../../../shared/pictures/story/perspective.ts";
 import { growing, latest, momentOf, type View } from "../../../shared/pictures/story/picture/view.ts";
 import { isSameJson } from "../../../shared/text/canonical.ts";
 import { firstSight } from "../../../shared/trace/imported/highlights.ts";
@@ -109,6 +110,9 @@ export function StoryDiagram(level: LevelProps) {
   const measure = useMemo(() => measureIn(tokens), [tokens]);
   const eventLog = useLab((state) => state.eventLog);
   const origin = useMemo(() => originOf(eventLog, story), [eventLog, story]);
+  const seenBy = useLab((state) => state.seenBy);
+  const seenAt = useLab((state) => (seenBy === null ? null : state.cursor));
+  const past = useMemo(() => seenBy && causalPastOf(story, seenBy, seenAt), [story, seenBy, seenAt]);
 
   const scene = useMemo(() => {
     if (box === null || box.width < 50 || box.height < 30) return null;
@@ -139,6 +143,7 @@ export function StoryDiagram(level: LevelProps) {
       cursor,
       until,
       origin,
+      past,
       isOrdered,
       isComplete,
     });
@@ -157,6 +162,7 @@ export function StoryDiagram(level: LevelProps) {
     cursor,
     until,
     origin,
+    past,
     isOrdered,
     isLecture,
     isComplete,

@@ -5,6 +5,7 @@ import { type Sheet, sheetOf } from "../../../shared/pictures/handouts/sheet.ts"
 import { listed } from "../../../shared/text/listed.ts";
 import { isUntimed } from "../../../shared/trace/imported/imported.ts";
 import { isSketched, laneName } from "../../../shared/trace/imported/sketched.ts";
+import { perspectiveTitle } from "../../actions/perspective.ts";
 import { minutesText } from "../../base/format.ts";
 import { usePointed } from "../../base/pointed.ts";
 import { useAnnotations } from "../../base/session/annotations.ts";
@@ -79,10 +80,13 @@ export function timelineSheet(): Sheet | null {
   const drawing =
     timeline?.canvas === undefined ? scene && storyDrawing(scene) : canvasDrawing(timeline.canvas);
   if (timeline === null || drawing == null) return null;
-  const { eventLog } = labStore.getState();
+  const { eventLog, seenBy } = labStore.getState();
   const hidden = eventLog.lanes.filter((node) => useAnnotations.getState().lanes.hidden.includes(node));
   const sentences = [
     ...drawing.sentences,
+    ...(seenBy === null
+      ? []
+      : [`${perspectiveTitle(seenBy)}: everything outside its causal past is dimmed.`]),
     ...(hidden.length === 0
       ? []
       : [`Hidden lanes: ${listed(hidden.map((node) => laneName(eventLog, node)))}.`]),

@@ -167,8 +167,9 @@ describe("cluster map", () => {
   it("offers nothing that changes the past in a recording", async () => {
     await open("panel=map&recorded");
     await page.locator("[data-node=node-1]").click({ button: "right" });
+    await expect.poll(() => page.getByRole("menu").textContent()).toBe("As seen by node-1");
+    await page.keyboard.press("Escape");
     await page.locator("[data-node=node-2]").click();
-    expect(await page.getByRole("menu").count()).toBe(0);
     const [a, b] = [await centreOf("[data-node=node-1]"), await centreOf("[data-node=node-3]")];
     await drag(a, b);
     await page.mouse.up();

@@ -20,9 +20,10 @@ interface Options {
   readonly view?: View;
   readonly selection?: TimelineSelection;
   readonly axis?: AxisKind;
+  readonly viewpoint?: RecordedEvent | null;
 }
 
-function stage(events: readonly RecordedEvent[], { view, selection, axis = 1 }: Options = {}) {
+function stage(events: readonly RecordedEvent[], { view, selection, axis = 1, viewpoint }: Options = {}) {
   const eventLog = new EventLog();
   eventLog.append(events);
   const causality = new Causality(eventLog);
@@ -45,6 +46,7 @@ function stage(events: readonly RecordedEvent[], { view, selection, axis = 1 }: 
     view: view ?? { from: eventLog.first - 5, to: eventLog.last + 5 },
     now: eventLog.last + 1_000,
     radius: 5,
+    viewpoint,
     selection: selection ?? null,
     matches: new Set([2]),
     isWarned: (event) => causality.mismatch(event.id) !== null,
@@ -109,6 +111,18 @@ describe("the scene", () => {
         const wanted = { before: "past", after: "future", concurrent: "concurrent", same: "self" }[relation];
         expect(standingOf(event, scene.cone, { kind: "event", id: selected.id })).toBe(wanted);
       }
+    }
+  });
+
+  it("dims all but the causal past in the perspective of a node", () => {
+    const { events } = messages();
+    const drawn = events.filter(({ op, type }) => op !== "lab" && type !== "lost");
+    for (const viewpoint of [null, ...drawn]) {
+      const { scene, causality } = stage(events, { viewpoint });
+      const past = viewpoint === null ? [] : [viewpoint.id, ...causality.past(viewpoint.id)];
+      expect(drawn.map((event) => standingOf(event, scene.cone, null))).toEqual(
+        drawn.map(({ id }) => (past.includes(id) ? "past" : "concurrent")),
+      );
     }
   });
 

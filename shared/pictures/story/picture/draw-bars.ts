@@ -6,6 +6,7 @@ import { barFont, fitsBar, spanOfBar, withQuorum, wordsBeside } from "./bar-rows
 import { drawClients } from "./draw-clients.ts";
 import { beside, either } from "./labels.ts";
 import { type Box, middleOf, type Target } from "../../drawing/shapes.ts";
+import { dimming } from "./dimming.ts";
 import type { Sheet } from "./sheet.ts";
 import { centredText, textAt } from "../../drawing/text.ts";
 import { barBox, besideBar, drawTie, fittingText, paintBar } from "./bar.ts";
@@ -30,7 +31,7 @@ export function drawBars(sheet: Sheet): void {
   const { em, rows, thin, focus } = sheet;
   if (focus.slide !== undefined) return drawClients(sheet);
   const { barsNameRequests, clientsAtNodes } = sheet.story.look;
-  for (const [bar, y] of rows.barY) {
+  for (const [bar, y] of dimming(sheet, rows.barY, ([{ asked }]) => asked)) {
     const span = spanOfBar(sheet, bar);
     if (span === null) continue;
     const [left, right] = span;

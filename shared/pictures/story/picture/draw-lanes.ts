@@ -4,6 +4,7 @@ import { detailOf } from "../../../events/typed.ts";
 import { hasWordBands, outside } from "../lanes.ts";
 import type { Interval, RoleBand, Value, ValueBand } from "../types.ts";
 import { numberedBands, numbersRun } from "./band-numbers.ts";
+import { beginningOf, dimming } from "./dimming.ts";
 import { either, type Places } from "./labels.ts";
 import type { Point, Target } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
@@ -39,8 +40,9 @@ export function drawLanes(sheet: Sheet): void {
     for (const part of outside({ from, to: null }, holes)) line(part);
     for (const part of holes) if (part.kind === "paused") line(part, [em * 0.2, em * 0.4]);
   }
-  if (!hasWordBands(story.look)) for (const band of story.bands) drawValues(sheet, band);
-  for (const role of story.roles) drawRole(sheet, role);
+  if (!hasWordBands(story.look))
+    for (const band of dimming(sheet, story.bands, beginningOf)) drawValues(sheet, band);
+  for (const role of dimming(sheet, story.roles, beginningOf)) drawRole(sheet, role);
 }
 
 /** Places within a band, from its right end to its left one. */

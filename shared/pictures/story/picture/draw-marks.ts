@@ -6,6 +6,7 @@ import { shownClock } from "../numbering.ts";
 import type { Mark } from "../types.ts";
 import { versionText } from "../versions.ts";
 import { isNumberedOnBand } from "./band-numbers.ts";
+import { dimming } from "./dimming.ts";
 import { saysAll } from "./draw-bars.ts";
 import { stripeOf } from "./draw-lanes.ts";
 import { beside, either, level, type Line } from "./labels.ts";
@@ -87,7 +88,7 @@ export function drawMarks(sheet: Sheet): void {
   const withBar = new Set(
     sheet.story.bars.filter((bar) => sheet.rows.barY.has(bar)).map(({ asked }) => asked),
   );
-  for (const mark of sheet.story.marks) {
+  for (const mark of dimming(sheet, sheet.story.marks, (each) => each)) {
     const centre = sheet.pointOf(mark);
     if (centre === null || !sheet.sees(mark.x)) continue;
     const [radius, colour] = [radiusOf(sheet, mark), colourOf(sheet, mark)];

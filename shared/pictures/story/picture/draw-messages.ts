@@ -5,6 +5,7 @@ import { detailOf } from "../../../events/typed.ts";
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Mark, Stub, Value, Way } from "../types.ts";
 import { clearOfArrows, heightOf, reachOf, stopBeforeReceiver, stopOf } from "./cuts.ts";
+import { dimming } from "./dimming.ts";
 import { keepsHint, radiusOf } from "./draw-marks.ts";
 import { alongside, astride, beside, either, type Label, level, type Line } from "./labels.ts";
 import {
@@ -44,6 +45,10 @@ const accentedLabel = (line: Line): Pick<Label, "priority" | "shorter"> => ({
   shorter: line.text.split(/(?<=:) /).map((text) => ({ ...line, text })),
 });
 
+/** A message is in a node's causal past when its receipt is, or its send if it has not arrived. */
+const arrowsToDraw = (sheet: Sheet): Iterable<Arrow> => dimming(sheet, sheet.story.arrows, ({ to }) => to);
+const stubsToDraw = (sheet: Sheet): Iterable<Stub> => dimming(sheet, sheet.story.stubs, ({ from }) => from);
+
 export function drawMessages(sheet: Sheet): void {
   const { story, focus } = sheet;
   const way = new Set(drawWay(sheet));
@@ -54,7 +59,7 @@ export function drawMessages(sheet: Sheet): void {
     ({ request, events }) => request === focus.request && events.some(answersClient),
   );
   const said = new Set<string>();
-  for (const arrow of story.arrows) {
+  for (const arrow of arrowsToDraw(sheet)) {
     const { from, to, value, label } = arrow;
     const { role, errand = null } = messageStyleOf(to.events[0]!);
     const isAnswer = role === "copies" || role === "answer";
@@ -88,7 +93,7 @@ export function drawMessages(sheet: Sheet): void {
       isRepeated ? null : phrase,
     );
   }
-  for (const stub of story.stubs) {
+  for (const stub of stubsToDraw(sheet)) {
     const isHighlighted =
       isNew(stub.value) ||
       (stub.from.request !== null && stub.from.request === focus.request && stub.fate !== "under way");
@@ -117,13 +122,13 @@ function drawAlike(sheet: Sheet, way: ReadonlySet<Arrow>): void {
   const { story, focus } = sheet;
   const isAsked = (mark: Mark) => focus.selected.includes(mark) || focus.marked.has(mark);
   const isFollowed = ({ value }: Arrow | Stub) => story.look.bands === "reach" && value !== null;
-  for (const arrow of story.arrows) {
+  for (const arrow of arrowsToDraw(sheet)) {
     const pen = way.has(arrow)
       ? { colour: "accent", isHighlighted: true }
       : evenPen(arrow, isFollowed(arrow) || isAsked(arrow.from) || isAsked(arrow.to));
     drawArrow(sheet, arrow, pen, arrow.label);
   }
-  for (const stub of story.stubs)
+  for (const stub of stubsToDraw(sheet))
     drawStub(sheet, stub, evenPen(stub, isFollowed(stub) || isAsked(stub.from)));
 }
 

@@ -8,11 +8,13 @@ import { between, type Point } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 export function drawOrder(sheet: Sheet): void {
-  const { selected, hasCones, slide } = sheet.focus;
+  const { selected, hasCones, slide, past } = sheet.focus;
   drawGuessedOrder(sheet);
   if (slide?.cone != null) drawCone(sheet, slide.cone, true);
   if (slide?.cut != null) drawCut(sheet, slide.cut);
-  if (hasCones) for (const mark of selected) drawCone(sheet, mark, selected.length === 1);
+  if (past?.mark !== undefined) drawCone(sheet, past.mark, true, ["past"]);
+  else if (hasCones && past == null)
+    for (const mark of selected) drawCone(sheet, mark, selected.length === 1);
   const [first, last] = (slide?.pair ?? selected).toSorted((a, b) => a.x - b.x);
   if (first === undefined || last === undefined) return;
   if (relationOf(first, last) === "concurrent") drawTie(sheet, first, last);
@@ -43,11 +45,16 @@ const serverConeName = ({ story }: Sheet, side: "past" | "future"): string =>
   `${side === "past" ? "it could have known these" : "these could have known of it"}${story.hasUnseenBytes ? ", and perhaps more" : ""}`;
 
 /** A lane without marks has no edge of its own: the cone passes over it. */
-function drawCone(sheet: Sheet, mark: Mark, isNamed: boolean): void {
+function drawCone(
+  sheet: Sheet,
+  mark: Mark,
+  isNamed: boolean,
+  sides: readonly ("past" | "future")[] = ["past", "future"],
+): void {
   const { plot, rows, em } = sheet;
   const cone = coneOf(sheet.story, mark);
   const fill = isNamed || mark.value === null ? "accent" : mark.value.tone;
-  for (const side of ["past", "future"] as const) {
+  for (const side of sides) {
     const far = side === "past" ? plot.left : plot.right;
     const reach = rows.pitch * 0.5;
     const lanes = rows.rows.flatMap(({ nodes, y }) => {

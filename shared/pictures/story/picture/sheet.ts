@@ -1,5 +1,6 @@
 /** What the parts of a story's picture share while they draw: its geometry, its type, and the room that is taken. */
 import type { MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
+import type { CausalPast } from "../perspective.ts";
 import type { Arrow, Bar, Mark, Story, Interval, Stub, Way } from "../types.ts";
 import type { Label } from "./labels.ts";
 import { type Lane, type Rows, slideRowsOf, withSpanRoom } from "./rows.ts";
@@ -25,6 +26,8 @@ export interface Focus {
   readonly next?: NextStep | null | undefined;
   /** In a run by hand: the mark of the decision that is shown, and what its node did. */
   readonly decided?: { readonly mark: Mark; readonly action: string } | undefined;
+  /** In the perspective of one node: its causal past. Everything else is dimmed. */
+  readonly past?: CausalPast | null | undefined;
   readonly slide?: SlideFocus;
 }
 

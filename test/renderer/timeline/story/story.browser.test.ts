@@ -100,6 +100,35 @@ it("draws nothing after the time cursor", async () => {
   await real.button("Back to the present").click();
 });
 
+it("shows the perspective of one node at each level, until Escape or the badge ends it", async () => {
+  const { page } = real;
+  const bar = (node: string) => page.getByRole("region", { name: `As seen by ${node}` });
+  const isDimmed = async (value: string) => (await writeOf(page, value).getAttribute("opacity")) !== null;
+  await labelOf(page, "node-5").click({ button: "right" });
+  await page.getByRole("menuitemcheckbox", { name: "As seen by node-5" }).click();
+  await expect.poll(() => bar("node-5").textContent()).toMatch(/vector clock: ⟨1,0,0,0,\d⟩cart: eggs/);
+  await bar("node-5").getByText("because gossip reaches every node").waitFor();
+  await real.panel("cluster").getByText("Beliefs of node-5").waitFor();
+  expect([await isDimmed("milk"), await isDimmed("eggs")]).toEqual([true, false]);
+  const axe = new Axe(real);
+  await axe.look("a perspective", "main");
+  expect(axe.found).toEqual([]);
+  await real.showDetail("messages");
+  await bar("node-5")
+    .getByText(/^⟨[1-9][\d,]+⟩$/)
+    .waitFor();
+  await real.showDetail("story");
+  await page.keyboard.press("Escape");
+  await bar("node-5").waitFor({ state: "detached" });
+  expect(await isDimmed("milk")).toBe(false);
+
+  await labelOf(page, "node-3").click();
+  await real.button("As seen by this node").click();
+  await bar("node-3").getByText("It is down (killed), so it has no beliefs.").waitFor();
+  await real.button("Leave this perspective").click();
+  await bar("node-3").waitFor({ state: "detached" });
+});
+
 it("under load it keeps the key that was written by hand", async () => {
   await real.running.call("load.set", { running: true, opsPerSecond: 40 });
   await real.page.getByText(/^Load: \d\d+ requests/).waitFor();

@@ -1,0 +1,87 @@
+/** One node's perspective on generated sessions, against a walk of lanes and arrows and against the nodes' own state. */
+import { expect, it } from "vitest";
+import { shownKey } from "../../../../renderer/base/shown-key.ts";
+import { factsOf } from "../../../../renderer/cluster/node-facts.ts";
+import { chipsOf } from "../../../../renderer/cluster/value-chips.ts";
+import { sceneOf } from "../../../../renderer/timeline/story/scene.ts";
+import { drawFrom } from "../../../../shared/draw.ts";
+import { asNodeId, type NodeId } from "../../../../shared/ids.ts";
+import { replicaOf } from "../../../../shared/kinds/store/simulation/adapter.ts";
+import { causalPastOf, peersOf } from "../../../../shared/pictures/story/perspective.ts";
+import type { Mark, Story } from "../../../../shared/pictures/story/types.ts";
+import { modelAt } from "../../../../shared/trace/state/model.ts";
+import { sweepSeeds } from "../../../sweep.ts";
+import { historyOf, picturesOf } from "../../improvised/picture.ts";
+import { truthAt } from "../../improvised/replicas/simulated.ts";
+import { improvise, type Session } from "../../improvised/session.ts";
+
+/** Goes back from the node's marks up to a moment. It reads no clock. */
+function walkBack({ marks, arrows }: Story, node: NodeId, at: number): Set<Mark> {
+  const reached = new Set(marks.filter((mark) => mark.node === node && mark.events[0]!.at <= at));
+  for (const mark of reached) {
+    for (const other of marks) if (other.node === mark.node && other.x < mark.x) reached.add(other);
+    for (const { from, to } of arrows) if (to === mark) reached.add(from);
+  }
+  return reached;
+}
+
+function checkPasts(session: Session): void {
+  const draw = drawFrom(session.seed);
+  let partial = 0;
+  for (const { story, given } of picturesOf(session).filter((each) => each.story.marks.length > 0))
+    for (const node of draw.shuffled(story.nodes).slice(0, 3)) {
+      const at = draw.one(story.columns).at - draw.one([0, 0.001]);
+      const [past, reached] = [causalPastOf(story, node, at)!, walkBack(story, node, at)];
+      expect(story.marks.map(past.includes)).toEqual(story.marks.map((mark) => reached.has(mark)));
+      expect(story.nodes.map((lane) => past.mark?.clock[lane] ?? 0)).toEqual(
+        story.nodes.map((lane) => [...reached].filter((mark) => mark.node === lane).length),
+      );
+      if (reached.size > 0 && reached.size < story.marks.length) partial += 1;
+
+      const { layers, ways } = sceneOf({ ...given, past }).picture;
+      const shapes = layers.flat();
+      for (const shape of shapes)
+        if (shape.kind === "circle" && shape.target?.kind === "event" && shape.fill === undefined) {
+          const mark = story.markOf.get(shape.target.id);
+          // A fault has such a circle too, and is never dimmed.
+          expect(shape.opacity === undefined).toBe(mark === undefined || reached.has(mark));
+        }
+      for (const { part, points } of ways) {
+        const line = shapes.find((shape) => shape.kind === "path" && String(shape.points) === String(points));
+        if (line) expect(line.opacity === undefined).toBe(reached.has("to" in part ? part.to : part.from));
+      }
+    }
+  expect(partial).toBeGreaterThan(5);
+}
+
+async function checkState(session: Session): Promise<void> {
+  const eventLog = historyOf(session);
+  const model = modelAt(eventLog, null);
+  for (const { id } of session.lab.state().nodes) {
+    const [node, machine] = [asNodeId(id), session.lab.lab.machineOf(id)];
+    const members = machine.process === null ? [] : replicaOf(machine.process).members();
+    const believed = new Map(
+      members.filter((each) => each.node !== node).map((each) => [each.node, each.status]),
+    );
+    expect(
+      new Map(peersOf(model, node).flatMap(({ status, peers }) => peers.map((peer) => [peer, status]))),
+    ).toEqual(believed);
+    for (const facts of factsOf(model, [], new Map(), node))
+      expect(facts.belief).toBe(believed.get(facts.node));
+    for (const [key, { versions }] of (await truthAt(id, machine)).keys) {
+      const { copies } = shownKey(eventLog, model, null, { key, isStrong: false });
+      const chips = chipsOf(node, copies, []).filter(({ keptFor }) => keptFor === undefined);
+      expect(chips.map(({ text }) => text).sort()).toEqual(
+        versions.length > 3
+          ? [`${versions.length} values`]
+          : versions.map(({ value }) => value ?? "deleted").sort(),
+      );
+    }
+  }
+}
+
+it.each(sweepSeeds(4))("a node's perspective is true in session %i", async (seed) => {
+  const session = await improvise(seed);
+  checkPasts(session);
+  await checkState(session);
+});
