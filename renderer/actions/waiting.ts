@@ -5,6 +5,7 @@ import type { TimeMs } from "../../shared/ids.ts";
 import { capitalised } from "../../shared/text/phrases.ts";
 import { waitingAt } from "../../shared/trace/demonstration/waiting.ts";
 import {
+  currentSteps,
   choiceProblem,
   showsDemonstration,
   momentOfStep,
@@ -64,12 +65,16 @@ function offered(message: WaitingMessage, problem: string | null): OfferedMessag
 }
 
 /** The moment of the list of waiting messages. Null is the present, and any session that is not a demonstration. */
+export function listMoment(state: LabStore, steps?: ReturnType<typeof currentSteps>): TimeMs | null {
+  if (state.step !== null || state.mode.kind === "live") return state.step?.at ?? null;
+  if (!showsDemonstration(state)) return null;
+  const all = steps ?? currentSteps();
+  return momentOfStep(state, all, stepShown(state, all));
+}
+
 export function useListMoment(): TimeMs | null {
   const steps = useSteps();
-  return useLab((state) => {
-    if (state.step !== null || state.mode.kind === "live") return state.step?.at ?? null;
-    return showsDemonstration(state) ? momentOfStep(state, steps, stepShown(state, steps)) : null;
-  });
+  return useLab((state) => listMoment(state, steps));
 }
 
 const inPage = "An exported page has no cluster. Open its recording in the lab to make another choice.";

@@ -7,6 +7,7 @@ import type { Question } from "../../shared/explain/causes/question.ts";
 import type { Step } from "../../shared/explain/steps/types.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import { subjectOfEvent } from "../../shared/trace/clients/latest-request.ts";
+import { listMoment } from "../actions/waiting.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { showEvent, showEvents } from "../base/show-event.ts";
 import { currentProof, markedBy, useProof } from "../base/shown-proof.ts";
@@ -25,8 +26,8 @@ export function shownExplanation(): Explanation | null {
   return state.isAsking && state.session === session ? explanation : null;
 }
 
-export const inquiryOf = ({ eventLog, causality }: LabStore = labStore.getState()): Inquiry =>
-  new Inquiry(eventLog, causality);
+export const inquiryOf = (state: LabStore = labStore.getState()): Inquiry =>
+  new Inquiry(state.eventLog, state.causality, listMoment(state) ?? Infinity);
 
 /** Opens the panel, and leaves the timeline where it is. */
 export function openExplanation(explanation: Explanation): void {

@@ -19,6 +19,8 @@ import { useExplained } from "./asking.ts";
 import styles from "./causes.module.css";
 import { SessionProof } from "./proof-panel.tsx";
 import { comparisonLines } from "../../shared/report/compared-lines.ts";
+import { stageLines } from "../../shared/report/stage-lines.ts";
+import { Stages } from "./stages.tsx";
 import { ComparisonView } from "./compared-table.tsx";
 
 /** The answer to the last question. */
@@ -32,7 +34,7 @@ export function WhyPanel() {
 const chainMax = 6;
 
 function Explained({ explanation }: { readonly explanation: Explanation }) {
-  const { question, answer, sentences, list } = explanation;
+  const { question, answer, stages, sentences, list } = explanation;
   const head = useRef<HTMLElement>(null);
   // So a screen reader reads the answer, and Tab leads on to its sentences.
   useEffect(() => head.current?.focus(), []);
@@ -46,13 +48,16 @@ function Explained({ explanation }: { readonly explanation: Explanation }) {
             <WholeNames text={question} />
           </span>
         </h2>
-        <p>
-          <strong>
-            <WholeNames text={cause} />
-          </strong>
-          <WholeNames text={answer.slice(cause.length)} />
-        </p>
+        {stages === undefined && (
+          <p>
+            <strong>
+              <WholeNames text={cause} />
+            </strong>
+            <WholeNames text={answer.slice(cause.length)} />
+          </p>
+        )}
       </header>
+      {stages && <Stages stages={stages} />}
       {explanation.comparison && <ComparisonView comparison={explanation.comparison} />}
       {list === undefined ? (
         <FoldedChain sentences={sentences} />
@@ -100,7 +105,7 @@ function Chain({ sentences }: { readonly sentences: readonly ShownSentence[] }) 
 }
 
 async function copy(explanation: Explanation): Promise<void> {
-  const { question, answer, comparison, sentences, list } = explanation;
+  const { question, answer, stages, comparison, sentences, list } = explanation;
   const { eventLog } = labStore.getState();
   const lines = sentences.map(({ words, events }, index) => {
     const event = eventLog.event(events.at(-1) ?? 0);
@@ -108,7 +113,11 @@ async function copy(explanation: Explanation): Promise<void> {
   });
   const body =
     list === undefined
-      ? [answer, ...(comparison ? comparisonLines(comparison) : [""]), ...lines]
+      ? [
+          ...(stages ? stageLines(stages) : [answer]),
+          ...(comparison ? comparisonLines(comparison) : [""]),
+          ...lines,
+        ]
       : explanationLines(explanation);
   try {
     await navigator.clipboard.writeText([question, ...body].join("\n"));

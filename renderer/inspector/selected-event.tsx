@@ -28,8 +28,8 @@ import { EventPair } from "./event-pair.tsx";
 import { shownEvent } from "./shown-event.ts";
 import { RequestFlowSection } from "../timeline/request-flow.tsx";
 import { SelectedGap } from "./gaps.tsx";
-import { restartOf } from "./restart.ts";
-import { StoredClock } from "./stored-clock.tsx";
+import { restartOf } from "../../shared/trace/faults/restarts.ts";
+import { Recovery } from "./recovery.tsx";
 
 /** The finer levels of the timeline can count clocks only after their first frame. */
 function useRedrawAfterStory(): void {
@@ -108,7 +108,8 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
   const shown = shownEvent(eventLog, story, event);
   const { markSentence, Facts, hidesClock } = kindIn(eventLog).event ?? {};
   const { RequestFacts } = kindIn(eventLog);
-  const restart = hidesClock ? null : restartOf(eventLog, shown.mark?.lead ?? event);
+  const lead = shown.mark?.lead ?? event;
+  const isRestart = !hidesClock && lead.name === "start" && restartOf(eventLog, lead) !== null;
   const isOpaque = isWritten(event) || !readerOf(eventLog).seesInside;
   const sentence =
     (story === null ? undefined : markSentence?.(eventLog, event)) ?? sentenceOf(event, eventLog);
@@ -126,8 +127,8 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
       {Facts && <Facts eventLog={eventLog} event={event} />}
       {RequestFacts && <RequestFacts eventLog={eventLog} event={event} />}
       {isWritten(event) && <ImportNotes event={event} />}
-      {restart !== null && <StoredClock {...restart} />}
-      {restart === null && shown.clock !== null && !hidesClock && (
+      {isRestart && <Recovery start={lead} />}
+      {!isRestart && shown.clock !== null && !hidesClock && (
         <ClockTable events={[shown]} story={story}>
           For each node, the number of its {story === null ? "events" : "marks"} that lead here. Shift+click
           another one to compare.
@@ -155,7 +156,7 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
           eventLog={eventLog}
           causality={causality}
           cones={cones}
-          hidesClock={restart !== null}
+          hidesClock={isRestart}
           onSelectEvent={selectEvent}
           onSelectKey={openKey}
           onSelectNode={(node) => select({ kind: "node", node })}

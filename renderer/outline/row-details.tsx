@@ -1,13 +1,16 @@
 /** The chosen row of the outline says why it happened, and offers what can be done about it. */
-import { useMemo } from "react";
+import { useCallback } from "react";
 import { explainRow } from "../../shared/explain/causes/rows.ts";
+import type { Inquiry } from "../../shared/explain/explanation.ts";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import { findCommand, isEnabled, runCommand } from "../base/commands.ts";
 import { openTransferDialog } from "../base/host/transfer-dialog.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { WholeNames } from "../base/ui/whole-names.tsx";
-import { inquiryOf, showSteps } from "../causes/asking.ts";
+import { showSteps } from "../causes/asking.ts";
+import { Stages } from "../causes/stages.tsx";
+import { useExplanation } from "../causes/use-explanation.ts";
 import { requestEventOf, useData } from "../data/operations.ts";
 import { followUpOf } from "../data/requests.ts";
 import styles from "./outline.module.css";
@@ -25,8 +28,11 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
   const isLive = useLab(({ mode }) => mode.kind === "live");
   const canExport = useLab(({ isPage, subject }) => !isPage && subject?.row === row.id);
   const canTry = useLab((state) => row.kind === "fault" && isEnabled(findCommand("experiment.new")!, state));
-  // oxlint-disable-next-line react/exhaustive-deps -- A long session is read in parts, each with a history of its own.
-  const explanation = useMemo(() => (isRead ? explainRow(inquiryOf(), row) : null), [row, eventLog, isRead]);
+  const explain = useCallback(
+    (inquiry: Inquiry) => (isRead ? explainRow(inquiry, row) : null),
+    [row, isRead],
+  );
+  const explanation = useExplanation(explain, row.kind === "fault");
   const sent = useData(({ operations }) =>
     operations.find(
       (each) => each.key === row.subject.key && row.events.includes(requestEventOf(eventLog, each) ?? 0),
@@ -43,7 +49,8 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
       {row.impact !== undefined && (
         <ConditionsNote from={row.impact.span.from} to={row.impact.span.to ?? Infinity} />
       )}
-      {explanation !== null && (
+      {explanation?.stages && <Stages stages={explanation.stages} />}
+      {explanation !== null && explanation.stages === undefined && (
         <p>
           <WholeNames text={explanation.answer} />
         </p>

@@ -15,7 +15,7 @@ import { type EventLog, lowerBound, programOrder, timeOrder } from "../trace/eve
 import { sentenceOf } from "../trace/words/sentences.ts";
 import type { ProofFigure } from "./figure/types.ts";
 import type { StepList } from "./steps/types.ts";
-import type { Key } from "../ids.ts";
+import type { Key, TimeMs } from "../ids.ts";
 import type { Compared } from "../trace/decisions/decision.ts";
 
 /** What is printed and stored of a sentence, once its claims have been tested. */
@@ -39,9 +39,25 @@ export interface DraftComparison extends Omit<Comparison, "conclusion"> {
   readonly conclusion: Sentence;
 }
 
+/** One numbered part of an account, such as the log replay of a recovery. */
+export interface Stage {
+  /** It says how the stage went: "Restored its vector clock", "Still behind". */
+  readonly title: string;
+  readonly text: string;
+  readonly table?: Compared;
+  /** It went wrong, or has not ended. */
+  readonly isTrouble: boolean;
+}
+
+export interface DraftStage extends Omit<Stage, "text"> {
+  readonly sentences: readonly Sentence[];
+}
+
 export interface Explanation {
   readonly question: string;
   readonly answer: string;
+  /** They are shown in place of the answer, which then has their words in one paragraph. */
+  readonly stages?: readonly Stage[];
   /** It stands below the answer. */
   readonly comparison?: Comparison;
   readonly sentences: readonly ShownSentence[];
@@ -57,6 +73,7 @@ export interface Explanation {
 export interface Draft {
   readonly question: string;
   readonly answer: readonly Sentence[];
+  readonly stages?: readonly DraftStage[];
   readonly comparison?: DraftComparison | undefined;
   readonly sentences: readonly Sentence[];
   readonly guesses?: readonly Sentence[];
@@ -89,9 +106,14 @@ export function withGaps(eventLog: EventLog, explanation: Explanation): Explanat
   const times = eventsIn(explanation.sentences).flatMap((id) => eventLog.event(id)?.at ?? []);
   const gaps = gapsDuring(eventLog, Math.min(...times), Math.max(...times));
   if (gaps.length === 0) return explanation;
+  const limit = `This answer is limited by ${describeGaps(gaps)} in the recording.`;
+  const { stages } = explanation;
   return {
     ...explanation,
-    answer: `${explanation.answer} This answer is limited by ${describeGaps(gaps)} in the recording.`,
+    answer: `${explanation.answer} ${limit}`,
+    ...(stages && {
+      stages: stages.with(-1, { ...stages.at(-1)!, text: `${stages.at(-1)!.text} ${limit}` }),
+    }),
     sentences: [
       ...explanation.sentences,
       ...gaps.map((gap) => ({ words: gapSentence(gap), events: [gap.event] })),
@@ -112,11 +134,14 @@ export const placeOf = (eventLog: EventLog, event: RecordedEvent): number =>
 export class Inquiry {
   readonly eventLog: EventLog;
   readonly causality: Causality;
+  /** The account of a kill or a restart ends at this moment: by hand, that of the shown step. */
+  readonly until: TimeMs;
   /** What was left out of its explanations, and why. */
   readonly refuted: Refuted[] = [];
   #checker: ClaimChecker | undefined;
 
-  constructor(eventLog: EventLog, causality: Causality) {
+  constructor(eventLog: EventLog, causality: Causality, until: TimeMs = Infinity) {
+    this.until = until;
     this.eventLog = eventLog;
     this.causality = causality;
   }
@@ -135,12 +160,18 @@ export class Inquiry {
     return kept;
   }
 
-  checked({ question, answer, comparison, sentences, guesses }: Draft): Explanation {
-    const said = this.sifted(answer).map(({ words }) => words);
+  checked({ question, answer, stages: drafted, comparison, sentences, guesses }: Draft): Explanation {
+    const wordsOf = (some: readonly Sentence[]) => this.sifted(some).map(({ words }) => words);
+    const stages = drafted?.map(({ sentences: own, ...stage }) => ({
+      ...stage,
+      text: wordsOf(own).join(" "),
+    }));
+    const said = [...wordsOf(answer), ...(stages ?? []).map(({ title, text }) => `${title}. ${text}`)];
     return {
       question,
       ...(guesses && { guesses: guesses.map(withoutClaims) }),
       answer: said.join(" ") || "The recording does not show that.",
+      ...(stages && { stages }),
       ...(comparison &&
         this.sifted([comparison.conclusion]).length > 0 && {
           comparison: { ...comparison, conclusion: comparison.conclusion.words },

@@ -8,6 +8,8 @@ import { algorithmExplainer } from "./algorithm/explain/explainer.ts";
 import { listBreakdown } from "./program/trace/breakdown-steps.ts";
 import { programSteps } from "./program/trace/steps.ts";
 import { programQuestions } from "./program/trace/questions.ts";
+import { outageQuestions } from "./store/trace/causes/outage.ts";
+import { explainStoreRestart } from "./store/trace/causes/restart.ts";
 import { explainStoreRow } from "./store/trace/causes/rows.ts";
 import { findingOf, storeQuestions } from "./store/trace/causes/questions.ts";
 import { listCrash } from "./system/trace/crash.ts";
@@ -18,7 +20,15 @@ import { compareAt } from "./store/trace/causes/comparisons.ts";
 const ofCores = { steps: coreSteps, listFailure: listCoreFailure };
 
 const explainers: Readonly<Record<string, Explainer>> = {
-  store: { questions: storeQuestions, findingOf, explainRow: explainStoreRow, compareAt, ...ofCores },
+  store: {
+    questions: storeQuestions,
+    findingOf,
+    explainRow: explainStoreRow,
+    explainRestart: explainStoreRestart,
+    outageQuestions,
+    compareAt,
+    ...ofCores,
+  },
   algorithm: algorithmExplainer,
   program: { questions: programQuestions, steps: programSteps, listFailure: listBreakdown },
   system: {

@@ -35,6 +35,7 @@ import { isReportFile } from "../../transfer/report-file.ts";
 import { sessionPath } from "./session-path.ts";
 import { explainerOf } from "../../../shared/kinds/questions.ts";
 import { claiming, remark } from "../../../shared/explain/claims/sentence.ts";
+import { stageLines } from "../../../shared/report/stage-lines.ts";
 import { comparisonLines } from "../../../shared/report/compared-lines.ts";
 
 interface WhyFlags {
@@ -204,5 +205,6 @@ function linesOf(eventLog: EventLog, explanation: Explanation): string[] {
   if (explanation.list !== undefined)
     return [question, ...explanationLines(explanation, terminalColumns()), ""];
   const chain = sentences.map(({ words, events }) => `${idAndTime(eventLog, events.at(-1))}  ${words}`);
-  return [question, explanation.answer, ...comparisonLines(explanation.comparison), ...chain, ""];
+  const account = explanation.stages ? stageLines(explanation.stages) : [explanation.answer];
+  return [question, ...account, ...comparisonLines(explanation.comparison), ...chain, ""];
 }

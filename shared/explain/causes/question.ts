@@ -2,7 +2,9 @@
 import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
-import type { Draft, DraftComparison, Explanation, Inquiry } from "../explanation.ts";
+import type { Draft, DraftComparison, DraftStage, Explanation, Inquiry } from "../explanation.ts";
+import type { Restart } from "../../trace/faults/restarts.ts";
+import type { Sentence } from "../claims/sentence.ts";
 import type { StepSource } from "../steps/source.ts";
 import type { Failure } from "../failure.types.ts";
 import type { StepList } from "../steps/types.ts";
@@ -22,6 +24,8 @@ export const questionTitles = {
   copies: "Who stored the write?",
   election: "Why is there a new leader?",
   crash: "Why did it crash?",
+  outage: "Who noticed that it was down?",
+  recovery: "How did it recover?",
   knowledge: "What could the node have known?",
   origin: "Where did the value come from?",
 } as const;
@@ -30,6 +34,17 @@ export interface Question<Answer extends Draft | Explanation = Explanation> {
   readonly kind: keyof typeof questionTitles;
   readonly event: RecordedEvent;
   readonly explain: () => Answer;
+}
+
+/** What a kind of node adds to the account of a restart. */
+export interface RestartParts {
+  /** The data that the node has restored. */
+  readonly restored: readonly Sentence[];
+  /** What follows from the state of its clock. */
+  readonly clock: readonly Sentence[];
+  /** Those after the log and the clock, and the events that they speak of. */
+  readonly stages: readonly DraftStage[];
+  readonly events: readonly RecordedEvent[];
 }
 
 /** What one kind of node can explain. ../../kinds/questions.ts picks the session's. */
@@ -46,6 +61,9 @@ export interface Explainer {
   readonly explainRow?: (inquiry: Inquiry, row: OutlineRow) => Draft | null;
   /** The comparison at an event, in the notation that its key has at a later moment. */
   readonly compareAt?: (eventLog: EventLog, event: RecordedEvent, at: TimeMs) => DraftComparison | undefined;
+  readonly explainRestart?: (inquiry: Inquiry, restart: Restart) => RestartParts;
+  /** Those about the end of a process, for a kind whose nodes detect failures. */
+  readonly outageQuestions?: (inquiry: Inquiry, event: RecordedEvent) => Question<Draft>[];
   /** Explains a node's event about which there is no question, where its direct causes are not known. */
   readonly explainAny?: (inquiry: Inquiry, event: RecordedEvent) => Draft;
 }

@@ -10,6 +10,7 @@ import { type Draft, type Inquiry, is, withGaps } from "../explanation.ts";
 import { explainFailure } from "./failure.ts";
 import { explainUndelivered, obstacleSentences, outageOf } from "./undelivered.ts";
 import type { Question } from "./question.ts";
+import { restartQuestions } from "./restart.ts";
 import { lossesOf, rowQuestions } from "./row-questions.ts";
 import { explainReported } from "../failure.ts";
 import { reportsFailure } from "../../trace/proof.ts";
@@ -22,10 +23,19 @@ import { isExit } from "../../trace/faults/processes.ts";
 export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question[] =>
   reportsFailure(event)
     ? [{ kind: "failed run", event, explain: () => explainReported(inquiry.eventLog, event) }]
-    : [...rowQuestions(inquiry, event), ...questionsOf(inquiry, event)].map((question) => ({
+    : [
+        ...rowQuestions(inquiry, event),
+        ...questionsOf(inquiry, event),
+        ...processQuestions(inquiry, event),
+      ].map((question) => ({
         ...question,
         explain: () => withGaps(inquiry.eventLog, inquiry.checked(question.explain())),
       }));
+
+const processQuestions = (inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] => [
+  ...(explainerOf(inquiry.eventLog).outageQuestions?.(inquiry, event) ?? []),
+  ...restartQuestions(inquiry, event),
+];
 
 function questionsOf(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
   const ask = (kind: Question["kind"], explain: () => Draft) => [{ kind, event, explain }];
@@ -58,7 +68,14 @@ function explainLoss(inquiry: Inquiry, lost: RecordedEvent): Draft {
 }
 
 /** These are asked where nothing has gone wrong. */
-const ordinary: readonly Question["kind"][] = ["origin", "knowledge", "copies", "waiting request"];
+const ordinary: readonly Question["kind"][] = [
+  "origin",
+  "knowledge",
+  "copies",
+  "waiting request",
+  "outage",
+  "recovery",
+];
 
 const proofFinding = (_inquiry: Inquiry, event: RecordedEvent) =>
   reportsFailure(event) ? String(event.id) : null;

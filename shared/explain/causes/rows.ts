@@ -1,4 +1,5 @@
 /** Explains a row of the outline. */
+import { isLab } from "../../events/typed.ts";
 import { explainerOf } from "../../kinds/questions.ts";
 import { listed } from "../../text/listed.ts";
 import { withCommas } from "../../text/phrases.ts";
@@ -10,7 +11,7 @@ import { explainUnanswered } from "./unanswered.ts";
 
 /** The questions that fit a row, where its event may have others too. */
 const fitting: Partial<Record<RowKind, readonly Question["kind"][]>> = {
-  fault: ["crash"],
+  fault: ["crash", "outage", "recovery"],
   conflict: ["conflict", "discarded write"],
   "stale read": ["stale read"],
   loss: [],
@@ -28,9 +29,14 @@ export function explainRow(inquiry: Inquiry, row: OutlineRow): Explanation | nul
   const event = eventLog.event(row.events[0] ?? -1);
   if (event === undefined) return null;
   const own = explainerOf(eventLog).explainRow?.(inquiry, row);
+  // In a scenario, a power cut is a setting of the disk and then a kill.
+  const kills =
+    row.kind === "fault" ? eventLog.withIds(row.events.slice(1)).filter((each) => isLab(each, "kill")) : [];
   const question = own
     ? undefined
-    : questionsAbout(inquiry, event).find(({ kind }) => fitting[row.kind]?.includes(kind) ?? true);
+    : [event, ...kills]
+        .flatMap((each) => questionsAbout(inquiry, each))
+        .find(({ kind }) => fitting[row.kind]?.includes(kind) ?? true);
   if (question !== undefined) return question.explain();
   const draft = own ?? explainUnanswered(inquiry, row);
   return draft && withGaps(eventLog, inquiry.checked(draft));

@@ -7,7 +7,7 @@ import type { EventLog } from "../../trace/event-log.ts";
 import { reportsFailure } from "../../trace/proof.ts";
 import { hasTimes } from "../../trace/imported/times.ts";
 import { explainRow } from "../causes/rows.ts";
-import type { Comparison, Inquiry, ShownSentence } from "../explanation.ts";
+import type { Comparison, Inquiry, ShownSentence, Stage } from "../explanation.ts";
 import { explainReported } from "../failure.ts";
 import type { Step } from "../steps/types.ts";
 import { laneText, stepText } from "../steps/words.ts";
@@ -16,6 +16,7 @@ import { byOutcome, describeRow } from "./groups.ts";
 
 export interface Account {
   readonly paragraphs: readonly string[];
+  readonly stages?: readonly Stage[] | undefined;
   readonly comparison?: Comparison | undefined;
   readonly steps: readonly ShownSentence[];
 }
@@ -61,11 +62,12 @@ export function accountOf(inquiry: Inquiry, episode: Episode): Account {
     event && reportsFailure(event) ? explainReported(eventLog, event) : explainRow(inquiry, episode.example);
   const group = describeGroup(eventLog, episode);
   if (explanation === null) return { paragraphs: group, steps: [] };
-  const { answer, comparison, sentences, list } = explanation;
+  const { answer, stages, comparison, sentences, list } = explanation;
   const timeOf = ({ events }: ShownSentence) => eventLog.event(events.at(-1) ?? 0)?.at ?? eventLog.last;
   if (list === undefined)
     return {
-      paragraphs: [...group, answer],
+      paragraphs: stages ? group : [...group, answer],
+      stages,
       comparison,
       steps: sentences.toSorted((a, b) => timeOf(a) - timeOf(b)),
     };

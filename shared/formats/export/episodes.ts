@@ -4,6 +4,7 @@ import type { PageView, SessionPart } from "../../contract/transfer.ts";
 import { accountOf } from "../../explain/episodes/account.ts";
 import { type Episodes, summaryId, wholeTitle } from "../../explain/episodes/episodes.ts";
 import { episodeSource } from "../../pictures/part/episode.ts";
+import { stageRemarks } from "../../report/stage-lines.ts";
 import { listed } from "../../text/listed.ts";
 import { type EpisodeFormat, episodeFormats, type FormatName } from "./formats.ts";
 import { isWholePart } from "./part.ts";
@@ -26,7 +27,7 @@ export function sourceOfEpisode(episodes: Episodes, warn: Source["warn"], ids = 
   const [episode, ...others] = episodes.withIds(ids);
   if (episode === undefined || others.length > 0)
     throw badInput("A sequence diagram holds one episode: choose exactly one, or export as PDF.");
-  const { paragraphs, comparison } = accountOf(episodes.inquiry, episode);
+  const { paragraphs, stages = [], comparison } = accountOf(episodes.inquiry, episode);
   return {
     ...episodeSource(episodes.inquiry, episode),
     name: episode.title,
@@ -34,6 +35,7 @@ export function sourceOfEpisode(episodes: Episodes, warn: Source["warn"], ids = 
     warn,
     remarks: [
       ...paragraphs,
+      ...stageRemarks(stages),
       ...(comparison === undefined ? [] : [...comparedRemarks(comparison), comparison.conclusion]),
       ...episode.notes.map(({ text }) => `Note: ${text}`),
       ...conditionRemarks(conditionsIn(episodes.inquiry.eventLog, wholeSpanOf(episode))),

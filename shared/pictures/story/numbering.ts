@@ -2,8 +2,8 @@
  * The clock that is shown at a selected mark. There is one numbering at a time. Usually it is the story's vector clock.
  * At a restart, and where a node has lost its clock, the node's own counter is shown instead.
  */
+import { loadsClock } from "../../trace/faults/restarts.ts";
 import type { NodeId } from "../../ids.ts";
-import type { RecordedEvent } from "../../events/event.ts";
 import { detailOf } from "../../events/typed.ts";
 import type { Mark, Story } from "./types.ts";
 
@@ -11,10 +11,6 @@ import type { Mark, Story } from "./types.ts";
 const entriesMax = 8;
 
 export const ownCounter = ({ lead, node }: Mark): number => lead.clock?.[node] ?? 0;
-
-/** A start that reads its clock from the disk, or finds none there. A sketched node has neither disk nor address. */
-export const loadsClock = (event: RecordedEvent): boolean =>
-  event.name === "start" && event.clock !== null && detailOf(event, "start").address !== undefined;
 
 /** Whether the selection is a restart, or has a counter that its node had used before it lost its clock. */
 export function showsOwnCounters({ marks, faults }: Story, selected: readonly Mark[]): boolean {

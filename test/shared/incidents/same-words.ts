@@ -12,6 +12,7 @@ import { EventLog } from "../../../shared/trace/event-log.ts";
 import { Causality } from "../../../shared/trace/order/causality.ts";
 import { outlineOf } from "../../../shared/trace/outline/outline.ts";
 import type { Incident } from "./incidents.ts";
+import { tellsOfRace } from "./words.ts";
 import { play } from "./play.ts";
 
 /** By key: the incidents with a fault that only scenarios have. A lab cannot make it, so a saved scenario lacks it. */
@@ -20,7 +21,7 @@ const unsavable: ReadonlySet<string> = new Set(["draft", "parcel"]);
 interface Line {
   /** The row's title and outcome, and the answer of Why. */
   readonly words: string;
-  /** The steps of Why. They name single messages, whose order differs from run to run. */
+  /** The steps of Why. They name single messages, whose order differs from run to run. So does the account of a kill or a restart. */
   readonly steps: string;
 }
 
@@ -42,9 +43,10 @@ export function linesOf(
       const { answer, sentences = [] } = explainRow(inquiry, row) ?? {};
       // How long a fault has lasted is a time.
       const outcome = row.outcome?.replace(/^for \d.*/, "");
+      const isRace = tellsOfRace(inquiry, row);
       return {
-        words: [row.title, outcome, answer].filter(Boolean).join(" | "),
-        steps: sentences.map(({ words }) => words).join(" "),
+        words: [row.title, outcome, !isRace && answer].filter(Boolean).join(" | "),
+        steps: [...(isRace ? [answer] : []), ...sentences.map(({ words }) => words)].join(" "),
       };
     });
 }

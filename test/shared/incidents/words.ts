@@ -26,10 +26,16 @@ const byChance: readonly RegExp[] = [
   ),
 ];
 
+/** Who probes a killed node first is a race, and the counters of a restarted one count all gossip. */
+export const tellsOfRace = (inquiry: Inquiry, row: OutlineRow): boolean =>
+  row.kind === "fault" &&
+  /^(Who noticed|How (did|does) \S+ recover)/.test(explainRow(inquiry, row)?.question ?? "");
+
 function lineOf(inquiry: Inquiry, row: OutlineRow): string {
   const event = inquiry.eventLog.event(row.events[0]!)!;
   // What a wiped disk held depends on the keys of earlier incidents.
-  const answer = event.name === "wipe" && row.kind === "fault" ? undefined : explainRow(inquiry, row)?.answer;
+  const isWipe = event.name === "wipe" && row.kind === "fault";
+  const answer = isWipe || tellsOfRace(inquiry, row) ? undefined : explainRow(inquiry, row)?.answer;
   const line = [row.title, row.outcome, answer].filter(Boolean).join(" | ");
   // The timer that runs out first decides who wins an election.
   const named = row.kind === "leader" ? line.replaceAll(event.node, "the winner") : line;

@@ -16,6 +16,7 @@ import type { Illustration } from "./illustration.ts";
 import { conditionRemarks, conditionsIn, withoutHeadline } from "../../../trace/conditions.ts";
 import { wholeSpanOf } from "../../../explain/episodes/groups.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
+import { stageHeading } from "../../../report/stage-lines.ts";
 import { comparedTable } from "./compared-table.ts";
 import type { Value } from "../../story/types.ts";
 import { storyOfPart } from "../../part/story.ts";
@@ -158,8 +159,13 @@ function writeComparison(column: Column, inquiry: Inquiry, episode: Episode, acc
 }
 
 export function writeAccount(column: Column, inquiry: Inquiry, episode: Episode, account: Account): void {
-  const { paragraphs } = account;
+  const { paragraphs, stages = [] } = account;
   for (const text of paragraphs) column.write("body", text);
+  for (const [index, stage] of stages.entries()) {
+    column.write("finding", stageHeading(stage, index));
+    column.write("item", asLine(stage.text));
+    if (stage.table !== undefined) column.add(comparedTable(stage.table, column));
+  }
   writeComparison(column, inquiry, episode, account);
   for (const { text } of episode.notes) column.writeNote(text);
 }

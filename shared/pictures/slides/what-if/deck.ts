@@ -102,7 +102,7 @@ class Views {
     const why = eventsOfRow(comparison.runs.right, nearest.right)
       .toReversed()
       .flatMap((event) => questionsAbout(this.inquiry, event))
-      .find(({ kind }) => kind !== "knowledge")
+      .find(({ kind }) => !["knowledge", "outage", "recovery"].includes(kind))
       ?.explain();
     const told = { rows, nearest, why };
     const reason = reasonOf(this.inquiry, comparison, this.#decisions, told);

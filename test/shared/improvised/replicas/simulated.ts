@@ -7,6 +7,7 @@ import type { Machine } from "../../../../shared/simulation/machines.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { falsehoods } from "./compare.ts";
+import { type Reading, readMachines, recoveryFalsehoods, wordingFalsehoods } from "./recovery.ts";
 import { clusterFor, drawStep, type Driver, stepNames, takeStep } from "./steps.ts";
 import { type NodeTruth, truthOf } from "./truth.ts";
 
@@ -52,6 +53,7 @@ export async function playSimulated(
   const offered = stepNames.filter((name) => name in lab.lab.handlers && leftOut?.test(name) !== true);
   const eventLog = new EventLog();
   const findings: string[] = [];
+  let before: Reading | undefined;
   await lab.call("cluster.new", clusterFor(draw, 6));
   for (let step = 1; step <= stepCount; step++) {
     const name = drawStep(draw, offered);
@@ -61,8 +63,12 @@ export async function playSimulated(
     await finishCommits(lab);
     await setImmediate();
     eventLog.append(lab.recorded().slice(eventLog.size));
-    for (const text of falsehoods(eventLog, await truthsIn(lab)))
+    const truths = await truthsIn(lab);
+    const now = readMachines(lab, truths);
+    for (const text of [...falsehoods(eventLog, truths), ...recoveryFalsehoods(eventLog, before, now)])
       findings.push(`${text}, after step ${step} (${name})`);
+    before = now;
   }
+  findings.push(...wordingFalsehoods(eventLog));
   return { lab, findings };
 }

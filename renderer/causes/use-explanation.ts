@@ -1,0 +1,39 @@
+/** An explanation that is shown without being asked for. One about a fault changes as the cluster reacts. */
+import { useEffect, useMemo, useState } from "react";
+import type { Explanation, Inquiry } from "../../shared/explain/explanation.ts";
+import { useListMoment } from "../actions/waiting.ts";
+import { labStore, useLab } from "../base/store.ts";
+import { inquiryOf } from "./asking.ts";
+
+const everyMsMin = 300;
+/** An explanation reads all events. So the pause after it is this many times as long as it took. */
+const restFactor = 20;
+
+/** `explain` must keep its identity while its subject is the same. With `isChanging`, it runs again as events arrive. */
+export function useExplanation(
+  explain: (inquiry: Inquiry) => Explanation | null,
+  isChanging: boolean,
+): Explanation | null {
+  const eventLog = useLab((state) => state.eventLog);
+  const moment = useListMoment();
+  const [round, setRound] = useState(0);
+  const { explanation, version, ms } = useMemo(
+    () => timed(explain),
+    // oxlint-disable-next-line react/exhaustive-deps -- A long session is read in parts, each with a history of its own.
+    [explain, eventLog, moment, round],
+  );
+  useEffect(() => {
+    if (!isChanging) return undefined;
+    const timer = setInterval(
+      () => labStore.getState().eventLog.version !== version && setRound((count) => count + 1),
+      Math.max(everyMsMin, restFactor * ms),
+    );
+    return () => clearInterval(timer);
+  }, [isChanging, version, ms]);
+  return explanation;
+}
+
+function timed(explain: (inquiry: Inquiry) => Explanation | null) {
+  const [began, inquiry] = [performance.now(), inquiryOf()];
+  return { explanation: explain(inquiry), version: inquiry.eventLog.version, ms: performance.now() - began };
+}

@@ -1,0 +1,243 @@
+/** The store's part in the explanation of a restart: its keys, its return to the cluster, and its catch-up. */
+import type { RecordedEvent } from "../../../../events/event.ts";
+import { detailOf, isLocal } from "../../../../events/typed.ts";
+import { nodeList } from "../../../../explain/causes/cause.ts";
+import type { RestartParts } from "../../../../explain/causes/question.ts";
+import { describeRestored, reporting } from "../../../../explain/causes/restart.ts";
+import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
+import { type DraftStage, inOrder, type Inquiry } from "../../../../explain/explanation.ts";
+import { listed } from "../../../../text/listed.ts";
+import { counted, truncated } from "../../../../text/phrases.ts";
+import { timeOrder } from "../../../../trace/event-log.ts";
+import { eventsSince, isExcerpt, type Restart } from "../../../../trace/faults/restarts.ts";
+import { describeEntries, formatIndex, numberIn } from "../raft/state.ts";
+import { type CatchUp, catchUpOf, type Delivery, type MissedKey } from "../recovery/catch-up.ts";
+import { rejoinOf } from "../recovery/membership.ts";
+import { type GroupCatchUp, raftCatchUpOf } from "../recovery/raft-catch-up.ts";
+import { rejoinStage } from "./outage.ts";
+
+const namedMax = 3;
+const labelMax = 40;
+/** So many of the events that delivered writes are steps. */
+const stepsMax = 5;
+
+export function explainStoreRestart(inquiry: Inquiry, restart: Restart): RestartParts {
+  const [{ eventLog }, { start, until }] = [inquiry, restart];
+  const groups = raftCatchUpOf(eventLog, restart);
+  const { keys } = detailOf(start, "start");
+  const renaming = eventsSince(eventLog, start, until).find(
+    (event) => isLocal(event, "start-decision") && detailOf(event, "start-decision").needsNewName === true,
+  );
+  const parts = {
+    restored:
+      keys === undefined
+        ? []
+        : [reporting(describeRestored(keys, groups.length > 0 ? "eventual key" : "key"), start)],
+    clock: renaming
+      ? [
+          reporting(
+            "It writes under a new actor name, so a new version cannot be mistaken for an old one.",
+            renaming,
+          ),
+        ]
+      : [],
+  };
+  if (isExcerpt(eventLog)) return { ...parts, stages: [], events: [] };
+  const [rejoin, catchUp] = [rejoinOf(eventLog, restart), catchUpOf(eventLog, restart)];
+  const rejoined = rejoin === null ? [] : [rejoinStage(inquiry, restart, rejoin)];
+  const gains = [
+    ...deliveriesIn(catchUp).map(({ event }) => event),
+    ...groups.flatMap(({ reached }) => reached ?? []),
+  ];
+  return {
+    ...parts,
+    stages: [...rejoined, catchUpStage(inquiry, restart, catchUp, groups)],
+    events: [
+      ...rejoined.flatMap(({ events }) => events),
+      ...[...new Set(gains)].sort(timeOrder).slice(0, stepsMax),
+    ],
+  };
+}
+
+const deliveriesIn = ({ missed }: CatchUp): Delivery[] =>
+  missed.flatMap(({ fate }) => (typeof fate === "string" ? [] : fate));
+
+function catchUpStage(
+  { eventLog }: Inquiry,
+  restart: Restart,
+  catchUp: CatchUp,
+  groups: readonly GroupCatchUp[],
+): DraftStage {
+  const { missed, resync, isOnRing, isComplete } = catchUp;
+  const { isOver } = restart;
+  const isResyncing = resync !== undefined && detailOf(resync, "move").phase !== "done";
+  const isBehind =
+    isResyncing ||
+    !isOnRing ||
+    missed.some(({ fate }) => fate === "lacking") ||
+    groups.some(({ wasBehind, reached }) => wasBehind && !reached);
+  const wasBehind = missed.length > 0 || resync !== undefined || groups.some((group) => group.wasBehind);
+  const isUnloaded = isBehind && !isOver && eventLog.wholeTo !== null;
+  const isUncertain = isUnloaded || (!isBehind && !isComplete);
+  const sentences = [
+    ...describeKeys(restart, catchUp, groups.length > 0),
+    ...(resync ? describeResync(resync, isOver) : []),
+    ...describeGroups(restart, groups),
+    ...(isComplete
+      ? []
+      : [remark("The recording lacks some versions that the replicas held, so it may have lacked more.")]),
+    ...(isUnloaded ? [remark("Later events are not loaded.")] : []),
+  ];
+  const behind = isOver
+    ? "Went down again before it caught up"
+    : isResyncing
+      ? "Still resyncing"
+      : "Still behind";
+  return {
+    title: isUncertain
+      ? "Catch-up, as far as it is known"
+      : isBehind
+        ? behind
+        : wasBehind
+          ? "Caught up"
+          : "Had nothing to catch up on",
+    isTrouble: isBehind,
+    sentences,
+  };
+}
+
+/** "cart = milk", "the deletion of cart". */
+function nameOf({ key, writes }: MissedKey): string {
+  const [name, content] = [truncated(key, labelMax), writes.length === 1 ? writes[0]!.content : undefined];
+  if (content?.op === "delete") return `the deletion of ${name}`;
+  return content?.value == null ? name : `${name} = ${truncated(content.value, labelMax)}`;
+}
+
+function nameAll(missed: readonly MissedKey[]): string {
+  const names = missed.slice(0, namedMax).map(nameOf);
+  return listed(missed.length > namedMax ? [...names, `${missed.length - namedMax} more`] : names);
+}
+
+function describeKeys(
+  { start, harms, recovered, isOver }: Restart,
+  catchUp: CatchUp,
+  hasRaft: boolean,
+): Sentence[] {
+  const { missed, isOnRing, isComplete, since } = catchUp;
+  const noun = hasRaft ? "eventual key" : "key";
+  if (!isOnRing)
+    return [
+      reporting(
+        `It ${isOver ? "was" : "is"} not on the ring, and ${isOver ? "owned" : "owns"} no ${noun}s.`,
+        start,
+      ),
+    ];
+  if (missed.length === 0)
+    return [
+      reporting(
+        `Its peers had no ${isComplete ? "" : "known "}write that was missing from its ${noun}s.`,
+        since,
+      ),
+    ];
+  const { damage, replay } = detailOf(recovered, "recovered");
+  const hasLostData =
+    harms.length > 0 || damage !== undefined || replay?.log === "memory" || catchUp.resync !== undefined;
+  const isOne = missed.length === 1 && missed[0]!.writes.length === 1;
+  const what = `the latest ${isOne ? "write" : "writes"} of ${counted(missed.length, noun)}`;
+  const sentences = [
+    reporting(`It ${hasLostData ? "lacked" : "had missed"} ${what}: ${nameAll(missed)}.`, since),
+  ];
+  const share = (count: number) => (count < missed.length ? counted(count, "key") : isOne ? "it" : "them");
+  for (const same of Map.groupBy(deliveriesIn(catchUp), ({ by }) => by).values()) {
+    const words = describeDelivery(
+      same,
+      share(same.length),
+      same.length === missed.length,
+      catchUp.resync !== undefined,
+    );
+    sentences.push(claiming(words, inOrder(start, same[0]!.event)));
+  }
+  const [lacking, obsolete] = (["lacking", "obsolete"] as const).map((fate) =>
+    missed.filter((each) => each.fate === fate),
+  );
+  if (obsolete!.length > 0)
+    sentences.push(
+      remark(
+        `It no longer needs ${share(obsolete!.length)}: no peer has a newer version any more, or the ring has changed.`,
+      ),
+    );
+  if (lacking!.length === 0) return sentences;
+  const rest = lacking!.length === missed.length ? share(missed.length) : nameAll(lacking!);
+  sentences.push(remark(isOver ? `It still lacked ${rest} when it went down.` : `It still lacks ${rest}.`));
+  const holders = [...new Set(lacking!.flatMap(({ hintedAt }) => hintedAt))];
+  if (holders.length > 0 && !isOver)
+    sentences.push(
+      remark(`${nodeList(holders)} ${holders.length === 1 ? "holds a hint" : "hold hints"} for it.`),
+    );
+  return sentences;
+}
+
+/** `same`: deliveries of one sort. `what`: "it", "them" or "3 keys". */
+function describeDelivery(
+  same: readonly Delivery[],
+  what: string,
+  isAll: boolean,
+  isResync: boolean,
+): string {
+  const senders = same.flatMap(({ from }) => from ?? []);
+  const from = senders.length > 0 ? ` from ${nodeList(senders)}` : "";
+  return {
+    hint: `Hinted handoff${from} delivered ${what}.`,
+    "read repair": `Read repair delivered ${what}.`,
+    comparison: `Anti-entropy${from.replace("from", "with")} delivered ${what}.`,
+    handover: `${isResync ? "A resync" : "Rebalancing"}${from} delivered ${what}.`,
+    write: `Replication that was still in flight delivered ${what}.`,
+    "later write": `${same.length === 1 ? "A later write" : "Later writes"} replaced ${isAll ? what : `those of ${what}`}.`,
+    "own rows": `It took ${what} back from the rows that it had held back.`,
+    other: `A peer sent ${what} on another occasion, such as a purge of tombstones.`,
+  }[same[0]!.by];
+}
+
+function describeResync(report: RecordedEvent, isOver: boolean): Sentence[] {
+  const { phase, waitingFor = [], isPartial } = detailOf(report, "move");
+  if (phase === "done")
+    return isPartial ? [reporting("Some of its keys had no other replica to resync from.", report)] : [];
+  const waits = waitingFor.length > 0 ? `, and waits for ${nodeList(waitingFor)}` : "";
+  return [reporting(isOver ? "Its resync had not ended." : `It is resyncing${waits}.`, report)];
+}
+
+function describeGroups({ start, isOver }: Restart, groups: readonly GroupCatchUp[]): Sentence[] {
+  const behind = groups.filter(({ wasBehind }) => wasBehind);
+  if (behind.length === 0)
+    return groups.length === 0
+      ? []
+      : [reporting(`Its Raft ${groups.length === 1 ? "log" : "logs"} had every committed entry.`, start)];
+  const named = behind
+    .toSorted((a, b) => Number(a.reached !== undefined) - Number(b.reached !== undefined))
+    .slice(0, namedMax);
+  const sentences = named.flatMap((each) => {
+    const { group, last, committed, reached } = each;
+    const log = `Raft log${groups.length > 1 ? ` of group ${group}` : ""}`;
+    const had =
+      last === 0
+        ? `Its ${log} was empty`
+        : last < committed
+          ? `Its ${log} ended at entry ${formatIndex(last)}`
+          : `Its ${log} ended with uncommitted entries`;
+    const lack = isOver ? "It had not committed them when it went down." : "It has not committed them yet.";
+    return [
+      reporting(`${had}, and the group had committed up to entry ${formatIndex(committed)}.`, start),
+      reached ? reporting(describeSent(each), reached) : remark(lack),
+    ];
+  });
+  const more = behind.length - named.length;
+  return more > 0 ? [...sentences, remark(`It was behind in ${counted(more, "more group")}.`)] : sentences;
+}
+
+function describeSent({ leader, snapshot, firstSent, committed }: GroupCatchUp): string {
+  const sent = [
+    ...(snapshot ? [`a snapshot up to entry ${formatIndex(numberIn(snapshot, "base"))}`] : []),
+    ...(firstSent !== undefined && firstSent <= committed ? [describeEntries(firstSent, committed)] : []),
+  ];
+  return `The leader${leader ? ` ${leader}` : ""} sent ${sent.length > 0 ? listed(sent) : "the rest"}.`;
+}

@@ -1,0 +1,149 @@
+/**
+ * The catch-up of a restarted node's eventual keys: which writes it lacked at its start, and what delivered them.
+ *
+ * It lacks a write when another node has it, as a replica or as a hint, and no write has replaced it. A key has caught
+ * up when the node holds those writes, or later ones that have seen them.
+ */
+import { compareTimes } from "../../../../clock/hybrid.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
+import { detailOf, fieldOf, isLocal } from "../../../../events/typed.ts";
+import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
+import { type EventLog, naturalOrder, timeOrder } from "../../../../trace/event-log.ts";
+import { eventsSince, type Restart } from "../../../../trace/faults/restarts.ts";
+import type { Carrier, Content } from "../../../../trace/keys/versions.ts";
+import { modelAt } from "../../../../trace/state/model.ts";
+import { ownershipIn } from "../divergence/placement.ts";
+import { ringNodes } from "../owners.ts";
+import { type Holding, isSeen, noContext } from "../replicas/contexts.ts";
+import { type KeyPast, keyPast } from "../replicas/key-history.ts";
+import { keyWrites } from "../replicas/key-writes.ts";
+import { dotsOf, ledgerOf } from "../replicas/ledger.ts";
+import { strategyOf } from "../replicas/write-basis.ts";
+
+export interface Delivery {
+  readonly event: RecordedEvent;
+  /** "own rows": it has taken back what it had held back. "write": the missed write itself was still in flight. */
+  readonly by: Exclude<Carrier, "log"> | "later write" | "own rows";
+  readonly from: NodeId | undefined;
+}
+
+export interface MissedKey {
+  readonly key: Key;
+  /** The writes that the node lacked. */
+  readonly writes: readonly { readonly dot: string; readonly content: Content | undefined }[];
+  /** "obsolete": nothing has delivered them, but they are lost or purged everywhere, or the key has another owner. */
+  readonly fate: Delivery | "lacking" | "obsolete";
+  /** While they are lacking: the nodes that keep a hint for it. */
+  readonly hintedAt: readonly NodeId[];
+}
+
+export interface CatchUp {
+  /** The event after which the node had the data that it began with. */
+  readonly since: RecordedEvent;
+  readonly missed: readonly MissedKey[];
+  /** False when the recording does not tell all keys of the replicas. */
+  readonly isComplete: boolean;
+  /** False while it has not got back on the ring that it had left. */
+  readonly isOnRing: boolean;
+  /** Its latest report on a resync, if it needs one. */
+  readonly resync: RecordedEvent | undefined;
+}
+
+export function catchUpOf(eventLog: EventLog, { node, start, recovered, until }: Restart): CatchUp {
+  const own = eventsSince(eventLog, start, until);
+  const moves = own.filter((each) => isLocal(each, "move") && detailOf(each, "move").about === node);
+  const setAside = own.find((each) => detailOf(each, "old-data").became === "set aside");
+  // Only a start's decision makes this a part of the recovery.
+  const since =
+    (own.some((each) => isLocal(each, "start-decision")) ? setAside : undefined) ?? recovered ?? start;
+  // A node that was stopped has left the ring, and owns keys again when it has joined.
+  const placed = [since, ...moves.filter((move) => detailOf(move, "move").isOnRing === true)]
+    .values()
+    .map(({ at }) => modelAt(eventLog, at))
+    .find((model) => ringNodes(model).includes(node));
+  const owns = placed ? ownershipIn(placed) : () => false;
+  const ledger = ledgerOf(eventLog);
+  let isComplete = eventLog.lanes.every(
+    (each) => ledger.isListed(each, since.at) || !placed || !ringNodes(placed).includes(each),
+  );
+  const last = Math.min(until, eventLog.last);
+  const atEnd = modelAt(eventLog, last);
+  const ownsAtEnd = ringNodes(atEnd).includes(node) ? ownershipIn(atEnd) : owns;
+  const missed: MissedKey[] = [];
+  for (const key of ledger.keys) {
+    if (!owns(node, key)) continue;
+    const held = ledger.heldAt(key, node, since.at);
+    if (held === null) {
+      isComplete = false;
+      continue;
+    }
+    const hasOther = (peer: NodeId) =>
+      dotsOf(ledger.heldAt(key, peer, since.at) ?? "").some((dot) => !dotsOf(held).includes(dot));
+    if (!eventLog.lanes.some(hasOther) && !ledger.hasMissed(key, node, -Infinity, since.at)) continue;
+    const found = missedOf(eventLog, node, key, since.at, last);
+    if (found !== null)
+      missed.push(found.fate === "lacking" && !ownsAtEnd(node, key) ? { ...found, fate: "obsolete" } : found);
+  }
+  return {
+    since,
+    missed: missed.sort((a, b) => naturalOrder(a.key, b.key)),
+    isComplete: isComplete && eventLog.wholeFrom === null,
+    isOnRing: placed !== undefined,
+    resync: moves.findLast((move) => detailOf(move, "move").kind === "rebuild"),
+  };
+}
+
+function missedOf(eventLog: EventLog, node: NodeId, key: Key, from: TimeMs, until: TimeMs): MissedKey | null {
+  const lacks = (dots: readonly string[], holding: Holding = { dots: [], context: noContext }) =>
+    dots.filter((dot) => !isCovered(eventLog, key, dot, holding));
+  const lacksIn = (past: KeyPast) => lacks(latestIn(past), past.held.get(node)?.at(-1));
+  const then = keyPast(eventLog, key, from);
+  const dots = lacksIn(then);
+  if (dots.length === 0) return null;
+  const writes = dots.map((dot) => ({ dot, content: then.writes.get(dot) ?? then.reported.get(dot) }));
+  const now = keyPast(eventLog, key, until);
+  const changes = now.held.get(node)?.filter(({ event }) => event.at > from) ?? [];
+  const gain = changes.find((held) => lacks(dots, held).length === 0);
+  if (gain !== undefined)
+    return { key, writes, fate: deliveryOf(eventLog, key, gain.event, dots), hintedAt: [] };
+  const hintedAt = [...now.hints.values()]
+    .filter(({ target }) => target === node)
+    .map(({ holder }) => holder);
+  return { key, writes, fate: lacksIn(now).length > 0 ? "lacking" : "obsolete", hintedAt };
+}
+
+/** A replaced write is the latest again when its successor was lost with the disks that had it. */
+function latestIn(past: KeyPast): string[] {
+  const [newest, histories] = [past.newest(), [...past.held.values()]];
+  const isPurge = ({ event }: { event: RecordedEvent }) =>
+    event.name === "reaped" || fieldOf(event, "purged") === true;
+  if (histories.flat().some(isPurge)) return newest;
+  const copies = histories.flatMap((history) => history.at(-1) ?? []);
+  const isReplaced = (dot: string) =>
+    copies.some(({ dots, context }) => isSeen(dot, context) && !dots.includes(dot)) ||
+    // A hint may have the successor.
+    past.hints.values().some(({ dots }) => !dots.includes(dot) && dots.some((each) => newest.includes(each)));
+  return [...new Set([...newest, ...copies.flatMap(({ dots }) => dots).filter((dot) => !isReplaced(dot))])];
+}
+
+/** Whether a replica holds the write, has seen it, or would discard it under last-write-wins. */
+function isCovered(eventLog: EventLog, key: Key, dot: string, { dots, context }: Holding): boolean {
+  if (dots.includes(dot) || isSeen(dot, context)) return true;
+  if (dots.length === 0 || strategyOf(eventLog, key) !== "last-write-wins") return false;
+  const [stamp, ...held] = [dot, ...dots].map((each) => keyWrites(eventLog, key).stampOf(each, -Infinity));
+  return stamp !== undefined && held.some((each) => each !== undefined && compareTimes(each, stamp) > 0);
+}
+
+function deliveryOf(eventLog: EventLog, key: Key, event: RecordedEvent, dots: readonly string[]): Delivery {
+  if (isLocal(event, "old-data")) return { event, by: "own rows", from: undefined };
+  const change = ledgerOf(eventLog).changeAt(key, event.node, event.at);
+  if (change === undefined || timeOrder(change.event, event) < 0 || change.by === "log")
+    return { event, by: "other", from: undefined };
+  const { by } = change;
+  if (by === "write") {
+    const isLater = !dots.includes(detailOf(change.event, "stored").dot ?? "");
+    return { event, by: isLater ? "later write" : by, from: undefined };
+  }
+  const from = (detailOf(event, "handover").from as NodeId | undefined) ?? change.from;
+  return { event, by, from: by === "other" || by === "read repair" ? undefined : from };
+}

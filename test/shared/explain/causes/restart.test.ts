@@ -1,0 +1,271 @@
+import { expect, it } from "vitest";
+import type { CommandParams } from "../../../../shared/contract/contract.ts";
+import type { Detail, RecordedEvent } from "../../../../shared/events/event.ts";
+import { questionsAbout } from "../../../../shared/explain/causes/questions.ts";
+import { explainRow } from "../../../../shared/explain/causes/rows.ts";
+import { episodesIn } from "../../../../shared/explain/episodes/episodes.ts";
+import { type Explanation, Inquiry } from "../../../../shared/explain/explanation.ts";
+import { sourceOfEpisode } from "../../../../shared/formats/export/episodes.ts";
+import { stageLines } from "../../../../shared/report/stage-lines.ts";
+import { parseScenario } from "../../../../shared/scenario/parse.ts";
+import { simulate } from "../../../../shared/simulation/simulate.ts";
+import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
+import { recorded } from "../../trace/events.ts";
+
+const node = "node-2";
+
+/** The account of the last row with this word in its title. */
+function told(events: readonly RecordedEvent[], word = "restarted", until?: number): Explanation {
+  const { eventLog, causality } = recorded(events);
+  const inquiry = new Inquiry(eventLog, causality, until);
+  const explanation = explainRow(
+    inquiry,
+    outlineOf(eventLog).rows.findLast(({ title }) => title.includes(word))!,
+  )!;
+  expect(inquiry.refuted).toEqual([]);
+  return explanation;
+}
+
+const timeless = (text: string) => text.replace(/\d[\d.]* (µs|ms|s)\b/g, "T");
+const stagesOf = (events: readonly RecordedEvent[], until?: number) =>
+  told(events, "restarted", until).stages!.map(({ title, text }) => `${title}: ${timeless(text)}`);
+
+/** node-2 has cart = bread, is killed, and misses cart = milk. */
+async function withMissedWrite(
+  replication: CommandParams<"cluster.new">["replication"] = {},
+  consistency?: "strong",
+): Promise<DrivenLab> {
+  const lab = new DrivenLab();
+  await lab.call("cluster.new", { nodes: 3, replication: { antiEntropyInterval: 0, ...replication } });
+  const put = { node: "node-1", key: "cart", ...(consistency && { consistency }) };
+  await lab.call("data.put", { ...put, value: "bread" });
+  await lab.pass(200);
+  await lab.call("node.kill", { node });
+  await lab.pass(2_000);
+  await lab.call("data.put", { ...put, value: "milk" });
+  await lab.pass(200);
+  return lab;
+}
+
+async function restarted(lab: DrivenLab, clock: "keep" | "lose" = "keep"): Promise<readonly RecordedEvent[]> {
+  await lab.call("node.restart", { node, clock });
+  await lab.pass(1_500);
+  return lab.recorded();
+}
+
+async function usual() {
+  const lab = await withMissedWrite();
+  const stored = lab.lab.machineOf(node).disk.image().clock!;
+  await restarted(lab);
+  await lab.until(() => expect(lab.recorded().some(({ name }) => name === "hints-delivered")).toBe(true));
+  return { stored, events: lab.recorded() };
+}
+let played: ReturnType<typeof usual> | undefined;
+const usualRestart = () => (played ??= usual());
+
+it("a restart has four stages, with the clock that its disk had", async () => {
+  const { stored, events } = await usualRestart();
+  const own = stored[node]!;
+  expect(stagesOf(events)).toEqual([
+    "Read its disk: 1 key was restored.",
+    `Restored its vector clock: Its own entry continues after ${own}, so no timestamp is used twice.`,
+    "Rejoined the cluster: Its peers had declared it dead. They saw it alive at most T after its start.",
+    "Caught up: It had missed the latest write of 1 key: cart = milk. Hinted handoff from node-1 delivered it.",
+  ]);
+  const { rows } = told(events).stages![1]!.table!;
+  expect(rows.map(({ role, cells }) => [role, ...cells.map(({ text }) => Number(text))])).toEqual([
+    ["before the kill", stored["node-1"], own, stored["node-3"]],
+    ["loaded from SQLite", stored["node-1"], own, stored["node-3"]],
+    ["first new event", stored["node-1"], own + 1, stored["node-3"]],
+  ]);
+});
+
+it("a kill says who suspected the node and who declared it dead", async () => {
+  const { events } = await usualRestart();
+  const first = (status: string) =>
+    events.find(({ detail }) => detail?.["about"] === node && detail["status"] === status)!;
+  expect(timeless(told(events, "killed").answer)).toMatch(
+    new RegExp(
+      `^${first("suspect").node} suspected node-2 T after the kill; node-. followed. ${first("dead").node} declared it dead T after the kill; node-. followed.$`,
+    ),
+  );
+  const kill = events.find(({ name }) => name === "kill")!;
+  expect(told(events, "killed", kill.at).answer).toMatch(/^No peer has suspected node-2 so far\./);
+});
+
+it("nothing is told before it has happened, live or at an earlier step", async () => {
+  const { events } = await usualRestart();
+  const [order, start] = [
+    events.find(({ name }) => name === "restart")!,
+    events.findLast(({ name }) => name === "start")!,
+  ];
+  expect(told(events, "restarted", order.at).answer).toMatch(/^node-2 is starting/);
+  expect(stagesOf(events, start.at).slice(2)).toEqual([
+    "Has not rejoined yet: Its peers had declared it dead. It has not heard from any peer yet.",
+    "Still behind: It had missed the latest write of 1 key: cart = milk. It still lacks it. node-1 holds a hint for it.",
+  ]);
+  for (const { at } of events.filter(
+    ({ id, name }) => id > order.id && ["start", "member", "stored"].includes(name),
+  ))
+    expect(told(events, "restarted", at).answer).toBe(told(events.filter((each) => each.at <= at)).answer);
+});
+
+it("why and the exports give the account of the row", async () => {
+  const { events } = await usualRestart();
+  const { eventLog, causality } = recorded(events);
+  const { stages } = told(events);
+  for (const name of ["restart", "start"]) {
+    const [question] = questionsAbout(
+      new Inquiry(eventLog, causality),
+      events.findLast((each) => each.name === name)!,
+    );
+    expect(question!.explain().stages).toEqual(stages);
+  }
+  expect(
+    questionsAbout(
+      new Inquiry(eventLog, causality),
+      events.find(({ name }) => name === "start")!,
+    ),
+  ).toEqual([]);
+  expect(stageLines(stages!).join("\n")).toMatch(
+    /^2\. Restored its vector clock\n.*\n +Vector clock +node-1 +node-2/m,
+  );
+  const episodes = episodesIn({ eventLog, causality }, []);
+  const { id } = episodes.all.find(({ title }) => title === "node-2 restarted")!;
+  const remarks = sourceOfEpisode(episodes, () => undefined, [id]).remarks!.join("\n");
+  for (const { text } of stages!) expect(remarks).toContain(text);
+  expect(remarks).toContain("loaded from SQLite");
+});
+
+it.each<[Detail, string]>([
+  [
+    { replay: { log: "sqlite", transactions: 10, first: 1, last: 10 } },
+    "Replayed its log: 10 transactions in T, no damage.",
+  ],
+  [
+    { replay: { log: "file", transactions: 1, snapshot: { position: 1200, rows: 7 }, tornBytes: 9 } },
+    "Replayed its log: The snapshot at transaction 1,200 (7 rows) and 1 transaction after it, in T. Its last write was torn, and was dropped. It had never been acknowledged.",
+  ],
+  [
+    {
+      replay: { log: "file", transactions: 5 },
+      damage: { mode: "truncate", lost: [{ first: 6, last: 7 }], discarded: 3 },
+    },
+    "Replayed a damaged log: 5 transactions in T. Transactions 6 to 7 could not be read. Recovery mode truncate: it kept only what was written before the damage. It discarded 3 intact transactions after the damage.",
+  ],
+  [
+    { replay: { log: "memory", transactions: 0 } },
+    "Found no log: Its log is kept in memory, and ended with the process.",
+  ],
+  [
+    { lines: ["Replayed 3 transactions from the log."] },
+    "Read its disk: Replayed 3 transactions from the log.",
+  ],
+])("the first stage has only what the node has recorded: %j", async (detail, words) => {
+  const { events } = await usualRestart();
+  const start = events.findLast(({ name }) => name === "start")!;
+  const next = events.find((each) => each.node === node && each.id > start.id && each.type === "local")!;
+  const recovered = { ...next, name: "recovered", clock: null, detail: { lines: [], ms: 12, ...detail } };
+  expect(stagesOf(events.map((each) => (each === next ? recovered : each)))[0]).toBe(
+    `${words} 1 key was restored.`,
+  );
+});
+
+it("a lost clock starts again, and the node takes a new actor name", async () => {
+  const events = await restarted(await withMissedWrite(), "lose");
+  expect(stagesOf(events)[1]).toMatch(
+    /^Lost its vector clock: Its clock store had no clock, so its own entry starts again at 1\. It had reached \d+, so it reuses .* new actor name/,
+  );
+  expect(
+    told(events)
+      .stages![1]!.table!.rows.slice(1)
+      .map(({ cells }) => cells.map(({ text }) => text).join()),
+  ).toEqual(["–,–,–", "0,1,0"]);
+});
+
+it("a wiped node is resynced", async () => {
+  const lab = await withMissedWrite({ hints: false });
+  await lab.call("node.wipe", { node });
+  const [disk, clock, , catchUp] = stagesOf(await restarted(lab));
+  expect(disk).toBe("Found an empty disk: Its disk had been wiped. No key was restored.");
+  expect(clock).toMatch(/^Lost its vector clock: Its clock was on the wiped disk/);
+  expect(catchUp).toMatch(
+    /^Caught up: It lacked the latest write of 1 key: cart = milk\. A resync from node-\d delivered it\.$/,
+  );
+});
+
+it("a node that is cut off says what it lacks", async () => {
+  const lab = await withMissedWrite();
+  await lab.call("partition.make", { kind: "isolate", node });
+  expect(stagesOf(await restarted(lab)).slice(2)).toEqual([
+    "Has not rejoined yet: Its peers had declared it dead. It has not heard from any peer yet. It is cut off from node-1 and node-3.",
+    "Still behind: It had missed the latest write of 1 key: cart = milk. It still lacks it. node-1 holds a hint for it.",
+  ]);
+});
+
+it.each([
+  ["Read repair delivered it.", (lab: DrivenLab) => lab.call("data.get", { node, key: "cart", r: 3 })],
+  [
+    "Anti-entropy with node-3 delivered it.",
+    (lab: DrivenLab) => lab.call("merkle.compare", { from: node, to: "node-3" }),
+  ],
+  [
+    "A later write replaced it.",
+    (lab: DrivenLab) => lab.call("data.put", { node: "node-1", key: "cart", value: "tea" }),
+  ],
+])("without hints it stays behind, until: %s", async (words, act) => {
+  const lab = await withMissedWrite({ hints: false });
+  expect(stagesOf(await restarted(lab))[3]).toMatch(/^Still behind: .* It still lacks it\.$/);
+  await act(lab);
+  await lab.pass(500);
+  expect(stagesOf(lab.recorded())[3]).toBe(
+    `Caught up: It had missed the latest write of 1 key: cart = milk. ${words}`,
+  );
+});
+
+it("strong keys catch up by Raft's entries", async () => {
+  const lab = await withMissedWrite({}, "strong");
+  expect(stagesOf(await restarted(lab))[3]).toMatch(
+    /^Caught up: .*Its Raft log ended at entry \d+, and the group had committed up to entry (\d+)\. The leader node-[13] sent (entry|entries \d+ to) \1\.$/,
+  );
+});
+
+function simulated(text: string): readonly RecordedEvent[] {
+  const scenario = parseScenario(`name: restart\n${text}`, "restart.yaml");
+  return simulate({ scenario, seed: 1, version: "", buggify: false, hasher: null }).record.events;
+}
+
+it("a member that is far behind gets a snapshot", () => {
+  const put = (value: number) => `  - do: { put: { node: A, key: k, value: v${value} } }\n`;
+  const puts = Array.from({ length: 20 }, (_, index) => put(index + 1)).join("");
+  const events =
+    simulated(`cluster: { nodes: [A, B, C], replication: { consistency: strong, raft: { keptEntries: 4 } } }
+steps:\n${put(0)}  - { after: 200ms, do: { note: later } }\n  - do: { kill: C }\n  - { after: 2s, do: { note: later } }\n${puts}  - do: { restart: C }\n  - { after: 2s, do: { note: later } }`);
+  expect(stagesOf(events).at(-1)).toMatch(/^Caught up: .* The leader [AB] sent a snapshot up to entry \d+/);
+});
+
+it.each([
+  [
+    "rebuild",
+    /^Read a damaged disk\. The lab had damaged its files\. It found 1 damaged value\. Recovery mode rebuild: .* Caught up\. /,
+  ],
+  [
+    "strict",
+    /^The new process of C ended with an error before it was ready\. The lab had damaged its files\.$/,
+  ],
+])("a damaged disk in the mode %s", (mode, words) => {
+  const events = simulated(`cluster: { nodes: [A, B, C], storage: { recovery: ${mode} } }
+steps:\n  - do: { put: { node: A, key: k, value: v, w: 3 } }\n  - do: { disk: { node: C, rot: 1 } }\n  - do: { kill: C }\n  - do: { restart: C }\n  - { after: 2s, do: { note: later } }`);
+  expect(told(events).answer).toMatch(words);
+});
+
+it("a register has a disk and a clock, and no membership", () => {
+  const events = simulated(`cluster: { kind: register, nodes: [A, B, C] }
+steps:\n  - do: { put: { node: A, key: k, value: v } }\n  - { after: 100ms, do: { note: later } }\n  - do: { kill: C }\n  - do: { restart: C }\n  - { after: 100ms, do: { note: later } }`);
+  expect(told(events).stages!.map(({ title }) => title)).toEqual([
+    "Read its disk",
+    "Restored its vector clock",
+  ]);
+  expect(told(events, "killed")).toBeNull();
+});
