@@ -10,8 +10,11 @@ const labelMax = 48;
 export const headingOf = (column: Compared["columns"][number]): string =>
   "node" in column ? column.node : column.name;
 
-const labelOf = ({ role, value = "" }: Compared["rows"][number]): string =>
-  escapeLine(truncated(`${role} ${value}`.trim(), labelMax));
+function labelOf({ role, value }: Compared["rows"][number]): string {
+  if (value === undefined) return role;
+  const text = escapeLine(truncated(value, labelMax));
+  return role === "" ? text : `${text} (${role})`;
+}
 
 /** In columns, for a font of fixed width. */
 export function comparedLines({ title, columns, rows }: Compared): string[] {

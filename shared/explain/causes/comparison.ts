@@ -7,6 +7,6 @@ import type { Comparison } from "../explanation.ts";
 /** A later write may make all versions of the key show dots, or end the counting. `at` is the moment of the picture. */
 export function comparisonAt(eventLog: EventLog, comparison: Comparison, at: TimeMs): Comparison {
   const event = eventLog.event(comparison.event);
-  const later = event && at > event.at ? explainerOf(eventLog).compareAt?.(eventLog, event, at) : undefined;
+  const later = event && explainerOf(eventLog).compareAt?.(eventLog, event, Math.max(at, event.at));
   return later === undefined ? comparison : { ...later, conclusion: later.conclusion.words };
 }

@@ -32,8 +32,8 @@ it("follows the steps, with its numbers and its label, and offers each decision 
   await says("Neither version has seen the other.");
   await label("keeps both").waitFor();
   expect(await panel().locator("tbody tr").allTextContents()).toEqual([
-    "had eggs001, decisive",
-    "got milk1, decisive00",
+    "had eggs01, decisive",
+    "got milk1, decisive0",
   ]);
   const axe = new Axe(real);
   await axe.look("a decision", "main");

@@ -6,6 +6,7 @@ import { afterAll, expect, it } from "vitest";
 import { shellLines, textOfFile } from "../../../docs/guides/guide.ts";
 import { paste } from "../../../docs/paste.ts";
 import { itRunsItsBlocks } from "../../../docs/runs-its-blocks.ts";
+import { inProcess } from "../../../command/in-process.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "lightcone-causes-"));
 afterAll(() => rmSync(cwd, { recursive: true, force: true, maxRetries: 5 }));
@@ -29,6 +30,24 @@ it("the examples on causes do what the page says, and mistakes get one sentence"
   ]);
   expect(run("lightcone why stale 99999")).toEqual(ends(2, /^None of the \d+ events matches/));
   expect(run("lightcone events stale --filter after:noon")).toEqual(ends(2, /^“after:” takes a time/));
+});
+
+it("why prints the timestamps behind a lost write, as a table and as JSON", () => {
+  const lesson = join(import.meta.dirname, "../../../../assets/scenarios/06-last-write-wins-loses.yaml");
+  inProcess(["simulate", lesson, "--out", "lost"], { cwd });
+  const why = (...flags: string[]) => inProcess(["why", "lost", "discarded", ...flags], { cwd }).stdout;
+  expect(why()).toMatch(
+    /timestamp\n +later \(discarded\) +[\d:.]+\n +first \(kept\) +\[[\d:.]+\]\nThe kept version has the later timestamp/,
+  );
+  expect(JSON.parse(why("--json").split("\n")[0]!)).toMatchObject({
+    comparison: {
+      key: "k",
+      rows: [
+        { value: "later", cells: [{ isDecisive: false }] },
+        { value: "first", cells: [{ isDecisive: true }] },
+      ],
+    },
+  });
 });
 
 it("the examples on comparing do what the page says", () => {

@@ -59,7 +59,7 @@ function vectorText(entries: Context): string {
 }
 
 /** The label beside a value. Null for raw counters, which would be mistaken for counts of writes. */
-export function numbersText(writes: KeyWrites, dot: string, at: TimeMs): string | null {
+function numbersText(writes: KeyWrites, dot: string, at: TimeMs): string | null {
   if (writes.strategy === "last-write-wins") {
     const stamp = stampText(writes.stampOf(dot, at));
     return stamp && `@ ${stamp}`;

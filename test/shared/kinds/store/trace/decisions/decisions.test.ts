@@ -89,7 +89,7 @@ it("counts nothing where the past of the key is not known", async () => {
   expect(explainedIn(resumed).at(-1)).toEqual([
     expect.stringMatching(/^Raw counters of cart +dot +node-1$/),
     expect.stringContaining(` (node-1, ${old}) `),
-    expect.stringMatching(new RegExp(String.raw`^new eggs +\[\(node-1, ${counter}\)\] +\[${old}\]$`)),
+    expect.stringMatching(new RegExp(String.raw`^eggs \(new\) +\[\(node-1, ${counter}\)\] +\[${old}\]$`)),
     expect.stringMatching(
       /includes the dot of the old one, so node-1 replaces “milk” with “eggs”. .* raw counters/,
     ),

@@ -96,8 +96,8 @@ export async function showSiblings(by: Instructor): Promise<void> {
   expect(explainedIn(await by.events())).toEqual([
     [
       "Version vectors of cart  node-1",
-      "old bread                 1",
-      "new milk                 [2]",
+      "bread (old)               1",
+      "milk (new)               [2]",
       "The new vector is greater in one entry and smaller in none, so node-1 replaces “bread” with “milk”.",
     ],
     [
