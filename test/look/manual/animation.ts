@@ -70,7 +70,7 @@ export const animation: Scene = {
 
     await cutOffTwo(page);
     await write(page, "node-1", "milk");
-    await sees(/1 of \d+ keys differs/);
+    await sees(/1 of \d+ shared keys differs/);
     await hold("Partition", 4);
 
     await write(page, "node-5", "eggs");

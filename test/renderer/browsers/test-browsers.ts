@@ -58,7 +58,7 @@ export function testBrowsers(visits: Visits): void {
 
   it("the live lab draws its views, and saves one", async () => {
     const page = await open(await liveLab());
-    await page.getByText("Where does a key live?").waitFor();
+    await page.getByText("Write a key to see its replicas here").waitFor();
     await page.getByRole("button", { name: "Enlarge the ring" }).click();
     await page.locator('[data-picture="ring"] svg path').first().waitFor();
     await page.getByRole("button", { name: "Export", exact: true }).press("Enter");

@@ -29,7 +29,7 @@ async function joinOutside(): Promise<ByHand> {
   await expect
     .poll(() => real.page.evaluate("window.__lightcone.lab().nodes.map(({ status }) => status)"))
     .toEqual(["running", "running", "running"]);
-  await real.panel("merkle").getByText("The 30 keys that both own are equal.").waitFor();
+  await real.panel("merkle").getByText("Their 30 shared keys are identical.").waitFor();
   await real.idle();
   return outside;
 }
@@ -97,7 +97,7 @@ describe("a joined cluster", () => {
 
   it("shows the data from before, and follows a write of another client", async () => {
     const outside = await joinOutside();
-    await real.panel("merkle").getByText("The 30 keys that both own are equal.").waitFor();
+    await real.panel("merkle").getByText("Their 30 shared keys are identical.").waitFor();
     await outside.nodes[2].put("cart", "milk");
     await writeOf(real.page, "milk").waitFor();
     await real.panel("ring").getByText("cart belongs to nodes 2, 1, 3").waitFor();

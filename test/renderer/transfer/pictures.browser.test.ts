@@ -146,7 +146,7 @@ describe("of a live cluster", () => {
 
   it.each([
     ["ring", "the ring", ["cart", "Share of the ring"]],
-    ["merkle", "the Merkle diff", ["cart", " against "]],
+    ["merkle", "the Merkle diff", ["cart", " and node-"]],
   ])("the view %s is saved with the words around its drawing", async (id, named, words) => {
     await real.enlarge(id);
     await expectSaved(id, named, real.page.locator(`[data-picture="${id}"]`).last(), words);

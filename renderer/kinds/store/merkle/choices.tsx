@@ -61,7 +61,7 @@ function PairForm({ focus, choice, onChoose }: Props) {
           options={options(nodes)}
         />
         <Select
-          aria-label="against"
+          aria-label="Other replica"
           value={to}
           onValue={(node) => choose([from, node])}
           options={options(nodes.filter((node) => node !== from))}

@@ -1,5 +1,6 @@
-/** The messages and the outcome of a comparison, in words. */
+/** The messages and the outcome of a comparison, and the boxes of the tree, in words. */
 import { mendDuring } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
+import type { TreeNode } from "../../../../shared/kinds/store/trace/divergence/levels.ts";
 import {
   type MerkleExchange,
   type ExchangeMessage,
@@ -15,7 +16,7 @@ export function describeMessage(exchange: MerkleExchange, message: ExchangeMessa
   const { from, lost } = message;
   const sentence = describeContent(message);
   if (wasReceived(exchange, message)) return sentence;
-  const what = from === exchange.asker ? sentence : `${from} answers.`;
+  const what = from === exchange.asker ? sentence : `${from} responds.`;
   return `${what} ${lost === null ? "The message did not arrive in time." : "The message was lost."}`;
 }
 
@@ -24,22 +25,22 @@ function describeContent({ kind, from, to, hashes: count, send }: ExchangeMessag
   const keys = detailOf(send, "REPAIR", "REPAIRED").keys?.length ?? 0;
   switch (kind) {
     case "COMPARE":
-      if (level === 0) return `${from} sends ${to} one hash over all the keys both own.`;
+      if (level === 0) return `${from} sends ${to} one hash over all their shared keys.`;
       if (level === 1) return `${from} sends the root hash of each range, ${plural(count, "range")}.`;
       return `${from} opens what differs: ${plural(count, "hash", "hashes")} of level ${level}.`;
     case "COMPARED":
-      if (count === 0 && level === 0) return `${from} answers: its hash is the same, so no key differs.`;
-      if (count === 0) return `${from} answers: these hashes are the same now.`;
-      if (level === 0) return `${from} answers: its hash is different, so some key differs.`;
-      return `${from} answers: ${count === 1 ? "1 differs" : `${count} differ`}, the others are equal and stay closed.`;
+      if (count === 0 && level === 0) return `${from} responds: its hash is the same, so no key differs.`;
+      if (count === 0) return `${from} responds: these hashes are the same now.`;
+      if (level === 0) return `${from} responds: its hash is different, so some key differs.`;
+      return `${from} responds: ${count === 1 ? "1 differs" : `${count} differ`}, the others are equal and stay closed.`;
     case "COMPARE_KEYS":
       return detailOf(send, "COMPARE_KEYS").again === true
-        ? `${from} waited for writes on their way and asks again about ${plural(count, "key")}.`
+        ? `${from} waited for writes in flight and asks again about ${plural(count, "key")}.`
         : `${from} sends the digests of ${plural(count, "key")} under the leaves that differ.`;
     case "COMPARED_KEYS":
       return count === 0
-        ? `${from} answers: these keys are equal now.`
-        : `${from} answers: ${plural(count, "key")} ${count === 1 ? "differs" : "differ"}.`;
+        ? `${from} responds: these keys are equal now.`
+        : `${from} responds: ${plural(count, "key")} ${count === 1 ? "differs" : "differ"}.`;
     case "REPAIR":
       return `${from} sends its versions of ${plural(keys, "key")}; ${to} merges them.`;
     case "REPAIRED":
@@ -61,11 +62,12 @@ function describeContent({ kind, from, to, hashes: count, send }: ExchangeMessag
 
 export function describeOutcome(eventLog: EventLog, exchange: MerkleExchange): string {
   const { ended } = exchange;
-  if (ended === null) return "under way";
+  if (ended === null) return "in progress";
   if (ended.outcome === "repaired") return `${plural(ended.repaired, "key")} repaired`;
+  if (ended.outcome === "given up") return "abandoned";
   if (ended.outcome !== "equal" || !foundIn(exchange)) return ended.outcome;
   const mend = mendDuring(eventLog, exchange);
-  return mend === null ? "a write was under way" : `repaired meanwhile by ${describeCarrier(mend.by)}`;
+  return mend === null ? "a write was in flight" : `repaired meanwhile by ${describeCarrier(mend.by)}`;
 }
 
 /** The bytes of a comparison, and what it saved if it saved anything. */
@@ -77,3 +79,36 @@ export function describeCost(bytes: number, everything: number): string {
 }
 
 export const signs = { equal: "=", differs: "≠", open: "?", unknown: "?" } as const;
+
+const shortDigits = 4;
+
+/** "9f3a ≠ c017". Beside the path, equal hashes are written once. Without hashes, the verdict. */
+export function treeNodeLabel(
+  { verdict, isEmpty, hashes }: TreeNode,
+  isPast: boolean,
+  isOnPath: boolean,
+): string {
+  if (isEmpty && verdict === "equal") return "empty";
+  if (hashes === undefined)
+    return { equal: "equal", differs: isPast ? "differed" : "differs", open: "?", unknown: "not known" }[
+      verdict
+    ];
+  const [left, right] = hashes;
+  // Different hashes never look the same.
+  const digits = Math.max(
+    shortDigits,
+    Array.from(left).findIndex((digit, index) => digit !== right[index]) + 1,
+  );
+  const shown = verdict === "equal" && !isOnPath ? [left] : hashes;
+  return shown.map((hash) => hash.slice(0, digits) || "empty").join(` ${signs[verdict]} `);
+}
+
+/** For siblings that share a box: "7 equal", "2 of 7 differ". */
+export function groupLabel(treeNodes: readonly TreeNode[], isPast: boolean): string {
+  const all = treeNodes.length;
+  const differing = treeNodes.filter(({ verdict }) => verdict === "differs").length;
+  const verb = isPast ? "differed" : differing === 1 ? "differs" : "differ";
+  if (differing > 0) return differing === all ? `${all} ${verb}` : `${differing} of ${all} ${verb}`;
+  if (treeNodes.some(({ verdict }) => verdict !== "equal")) return `${all} more`;
+  return `${all} ${treeNodes.every(({ isEmpty }) => isEmpty) ? "empty" : "equal"}`;
+}

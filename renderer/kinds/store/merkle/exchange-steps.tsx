@@ -68,7 +68,7 @@ export function ExchangeSteps(props: {
       )}
       <output className={styles["said"]}>
         {message === undefined
-          ? "Nothing has been said yet."
+          ? "No message has been sent yet."
           : `${count} of ${messages.length}: ${describeMessage(exchange, message)}`}
       </output>
       <span className={styles["hint"]}>

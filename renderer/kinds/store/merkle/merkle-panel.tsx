@@ -18,7 +18,7 @@ import { noChoice, useScene, type Choice, useShownPair } from "./use-scene.ts";
 /** The two replicas that the view shows, for its title. */
 export function MerklePair() {
   const { key, isStrong } = useSubject();
-  return useShownPair(({ pair }) => (key !== null && isStrong ? null : pair?.join(" against ")));
+  return useShownPair(({ pair }) => (key !== null && isStrong ? null : pair?.join(" and ")));
 }
 
 const showAll = () => chooseSubject({ ...noSubject, row: null }, []);
@@ -33,7 +33,7 @@ export function MerklePanel({ isLarge = false }: { readonly isLarge?: boolean })
         title={`${key} is a strong key`}
         action={<Button onClick={showAll}>Compare the eventual keys</Button>}
       >
-        Raft's log keeps its copies equal, so it is in no Merkle tree.
+        Raft's log keeps its replicas equal, so it is in no Merkle tree.
       </EmptyState>
     );
   // What was chosen belongs to one session.
@@ -77,10 +77,10 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   );
   return (
     <div className={cx(styles["panel"], styles[isLarge ? "large" : "small"])}>
-      <div className={styles["picture"]} data-picture="merkle" data-about={focus.diff.pair.join(" against ")}>
+      <div className={styles["picture"]} data-picture="merkle" data-about={focus.diff.pair.join(" and ")}>
         {isLarge ? text : <KeyMenu focus={focus} />}
         {isEmpty ? (
-          <EmptyState icon={GitCompareArrows} title="Do two copies agree?">
+          <EmptyState icon={GitCompareArrows} title="Do two replicas agree?">
             <p>
               Two nodes compare trees of hashes to find the keys that differ. Their trees appear with the
               first key.

@@ -65,7 +65,7 @@ export function sceneOf({ diff, lead, key, repair }: Focus, setting: Setting): S
 const keyStates = {
   equal: "They agree on this key.",
   absent: "Neither holds this key.",
-  "under way": "A write of this key is under way.",
+  "under way": "A write of this key is in flight.",
   unknown: "This key is not known yet.",
 } as const;
 
@@ -73,13 +73,13 @@ function describeRepair({ diff, by }: Repair): [string, string] {
   const count = diff.differing.length;
   return [
     `${differingShare(diff)} differed.`,
-    `${by.includes("handover") ? "Refilled" : "Repaired"} by ${listed(by.map((each) => describeCarrier(each, count)))}.`,
+    `${by.includes("handover") ? "Resynced" : "Repaired"} by ${listed(by.map((each) => describeCarrier(each, count)))}.`,
   ];
 }
 
 const shareOf = (count: number, { keys, isCounted }: PairDiff) =>
   isCounted
-    ? `${groupedCount(count)} of ${plural(Math.max(count, keys.length), "key")}`
+    ? `${groupedCount(count)} of ${plural(Math.max(count, keys.length), "shared key")}`
     : plural(count, "key");
 
 /** False while the events of some keys are missing, for example because the page still reads them. */
@@ -92,17 +92,19 @@ function describeRest(
   { keys, ranges, unknown, underWay, isListed, isCounted }: PairDiff,
   isBusy: boolean,
 ): [string, string] {
-  if (ranges.length === 0) return ["These two own no keys together.", "Choose two others."];
+  if (ranges.length === 0) return ["These two nodes share no keys.", "Choose two others."];
   if (unknown > 0 || !isListed) {
     const known = keys.length - unknown;
     const first = known === 0 ? "Not known yet." : `No difference in ${plural(known, "key")}.`;
     return [first, `Their next comparison will tell about ${known === 0 ? "their" : "the older"} keys.`];
   }
-  const proof = isBusy || underWay > 0 ? "Writes under way do not count." : "One hash proves it.";
-  if (!isCounted) return ["All their keys are equal.", proof];
-  if (keys.length === 0) return ["No key belongs to both yet.", "Equal roots mean equal data."];
-  if (keys.length === 1) return ["The one key that both own is equal.", proof];
-  return [`The ${plural(keys.length, "key")} that both own are equal.`, proof];
+  const caveat = isBusy || underWay > 0 ? "Writes in flight do not count." : "";
+  if (!isCounted) return ["All their shared keys are identical.", caveat];
+  if (keys.length === 0) return ["They share no key yet.", ""];
+  return [
+    `Their ${plural(keys.length, "shared key")} ${keys.length === 1 ? "is" : "are"} identical.`,
+    caveat,
+  ];
 }
 
 /** Why the two cannot compare, and what helps; null when they can. */
@@ -117,16 +119,16 @@ export function obstacleOf(model: SessionModel, pair: Pair): { why: string; help
   const isCut = [pairName(...pair), pairName(pair[1], pair[0])].some(
     (link) => model.partition?.cut.includes(link) === true || model.links.get(link)?.["blocked"] === true,
   );
-  return isCut ? { why: "The network is cut between them", help: "Heal the network" } : null;
+  return isCut ? { why: "A partition separates them", help: "Heal the network" } : null;
 }
 
-function adviceFor({ pair, differing }: PairDiff, { model, canAct }: Setting): string {
+function adviceFor({ pair }: PairDiff, { model, canAct }: Setting): string {
   const obstacle = obstacleOf(model, pair);
   const wiped = pair.find((node) => model.nodes.get(node)?.disk === "wipe");
   const refilled = pair.find((node) => refillOf(model, node) === "under way");
   if (wiped !== undefined) return `The disk of ${wiped} is empty.`;
-  if (obstacle === null && refilled !== undefined) return `A handover refills ${refilled}.`;
-  if (obstacle === null) return `A comparison will find ${differing.length === 1 ? "it" : "them"}.`;
+  if (obstacle === null && refilled !== undefined) return `${refilled} is resyncing.`;
+  if (obstacle === null) return "";
   return canAct ? `${obstacle.help} to see the repair.` : `${obstacle.why}.`;
 }
 
@@ -187,14 +189,14 @@ export function descentOf(
       };
     }
     if (outcome !== "equal")
-      return { ...scene, sentences: ["The comparison was given up.", whyGivenUp(exchange)] };
+      return { ...scene, sentences: ["The comparison was abandoned.", whyGivenUp(exchange)] };
     if (!foundIn(exchange)) {
       const sentences = ["The roots are equal.", "One hash was enough."] as const;
       return { ...scene, values: unfound, sentences };
     }
     const mend = mendDuring(eventLog, exchange);
     const how =
-      mend === null ? "A write was under way." : `Repaired meanwhile by ${describeCarrier(mend.by)}.`;
+      mend === null ? "A write was in flight." : `Repaired meanwhile by ${describeCarrier(mend.by)}.`;
     const values = mend !== null && mend.key === lead?.key ? "repaired" : null;
     return { levels: all, values, isPast: true, sentences: ["The roots differed.", how] };
   }
@@ -208,7 +210,7 @@ export function descentOf(
     const sentences = isFound
       ? ([
           `Comparing ${hashes} finds ${plural(differing, "key")}.`,
-          values === "travels" ? "The repair travels." : "The nodes check once more.",
+          values === "travels" ? "The repair is in flight." : "The nodes check once more.",
         ] as const)
       : describeDescent(exchange, levels, depth);
     return { levels, values, isPast: false, sentences };
@@ -224,12 +226,12 @@ function describeDescent(
   if (depth === 0) return [`${asker} sends its root.`, `Does ${peer} have the same?`];
   if (levels[0]!.treeNodes[0]!.verdict === "equal") return ["The roots are equal.", "One hash was enough."];
   if (depth === 1) return ["The roots differ.", "So some key must differ."];
-  return [`${describeLevel(levels[depth - 1]!, false)}.`, "Only what differs is opened."];
+  return [`${describeLevel(levels[depth - 1]!, false)}.`, "Equal subtrees are skipped."];
 }
 
 function whyGivenUp({ messages, peer }: MerkleExchange): string {
   const isDeclined = messages.some(({ kind }) => kind === "DECLINE");
-  return isDeclined ? "The two see different rings." : `No answer came from ${peer} in time.`;
+  return isDeclined ? "The two see different rings." : `${peer} did not respond in time.`;
 }
 
 /** "15 of 16 equal"; empty for a level that was not compared yet. */

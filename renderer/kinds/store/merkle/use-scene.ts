@@ -2,6 +2,7 @@
 import { useEffect, useState } from "react";
 import { create } from "zustand";
 import { type Focus, focusAt } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
+import { withHashes } from "../../../../shared/kinds/store/trace/divergence/hashes.ts";
 import type { Pair } from "../../../../shared/kinds/store/trace/divergence/placement.ts";
 import { type MerkleExchange, exchangeOf } from "../../../../shared/kinds/store/trace/exchange.ts";
 import type { SessionModel } from "../../../../shared/trace/state/model.ts";
@@ -61,7 +62,11 @@ export function useScene(choice: Choice): Shown {
   const isFresh = model.at - (exchange?.ended?.event.at ?? model.at) < freshMs;
   const stages = descent?.stages ?? 0;
   const stage = useStage(exchange, stages, count === null && (canAct || isLesson), isFresh);
-  const scene = descent?.sceneAt(stage) ?? (focus && sceneOf(focus, { eventLog, model, canAct }));
+  const plain = descent?.sceneAt(stage) ?? (focus && sceneOf(focus, { eventLog, model, canAct }));
+  // A step back through the messages shows the moment of that message.
+  const at = (count === null ? undefined : exchange?.messages[count - 1]?.send.at) ?? model.at;
+  const scene = focus &&
+    plain && { ...plain, levels: withHashes(plain.levels, eventLog, focus.placement, focus.diff.pair, at) };
   const isComparing = exchange !== null && (exchange.ended === null || stage < stages);
   return { model, focus, scene, canAct, isComparing };
 }

@@ -29,12 +29,9 @@ const plain = (text: string): Line => ({ text, isHighlighted: false });
 export function middleOf({ ring, topic, active, shares }: RingSubject, isCountable: boolean): Line[] {
   switch (topic.kind) {
     case "key":
-      return [
-        ...keyLines(topic.key, topic.others ?? [], "belongs to"),
-        loud(ownersLabel(ownersOn(topic.steps))),
-      ];
+      return [plain(hashLabel(topic)), ...replicaLines(ownersOn(topic.steps))];
     case "strong":
-      return [...keyLines(topic.key, [], "is strong:"), loud("Raft keeps it")];
+      return [...keyLines(topic.key, "is strong:"), loud("Raft keeps it")];
     case "change": {
       const lines = topic.progress === undefined ? setbackLines(topic.change) : progressLines(topic.progress);
       return (
@@ -44,7 +41,10 @@ export function middleOf({ ring, topic, active, shares }: RingSubject, isCountab
     }
     case "nodes":
       return active === null
-        ? [loud(plural(ring.nodes.length, "node")), plain(`${plural(ring.virtualNodes, "place")} each`)]
+        ? [
+            loud(plural(ring.nodes.length, "node")),
+            plain(`${plural(ring.virtualNodes, "virtual node")} each`),
+          ]
         : [
             plain(active),
             plain("is first owner of"),
@@ -59,14 +59,25 @@ const ownersNamedMax = 7;
 const ownersLabel = (owners: readonly string[]) =>
   owners.length > ownersNamedMax ? plural(owners.length, "node") : nodesInOrder(owners);
 
+/** "hash(cart) = 4c1f…". A long key is named only beside its dot. */
+const hashLabel = ({ key, position }: KeyTopic): string =>
+  `${key.length <= 5 ? `hash(${key})` : "hash"} = ${position.toString(16).padStart(8, "0").slice(0, 4)}…`;
+
+/** "replicas: 2, 5, 1", as the discs name them. */
+function replicaLines(owners: readonly string[]): Line[] {
+  if (owners.length > ownersNamedMax) return [loud(plural(owners.length, "replica"))];
+  const [noun, names] = [owners.length === 1 ? "replica:" : "replicas:", owners.map(shortName).join(", ")];
+  return names.length <= 9 ? [loud(`${noun} ${names}`)] : [loud(noun), loud(names)];
+}
+
 /** A long key gets a line of its own. */
-const keyLines = (key: string, others: readonly string[], words: string): Line[] =>
-  key.length <= 10 ? [plain(`${key} ${words}`)] : [plain(abbreviate(key, others, 16)), plain(words)];
+const keyLines = (key: string, words: string): Line[] =>
+  key.length <= 10 ? [plain(`${key} ${words}`)] : [plain(abbreviate(key, [], 16)), plain(words)];
 
 /** With one copy of each key, a key moves with its first owner. With more, far more keys are copied. */
 const hasOneCopy = ({ n }: ChangeTopic) => n === 1;
 
-/** "It becomes the first owner of 17 % of the keys, and gets a copy of 50 %." */
+/** "It becomes the first owner of 17 % of the keys, and gets a replica of 50 %." */
 function sharesOfChange(topic: ChangeTopic): string {
   const { change, preview } = topic;
   if (hasOneCopy(topic)) return `All other keys ${change.isPreview ? "would " : ""}stay where they are.`;
@@ -76,7 +87,7 @@ function sharesOfChange(topic: ChangeTopic): string {
     leave: change.isPreview ? ["is", "has"] : ["was", "had"],
   }[change.kind];
   const whole = topic.keys.isSample ? "all possible keys" : "the keys";
-  return `It ${verbs[0]} the first owner of ${first} of ${whole}, and ${verbs[1]} a copy of ${any}.`;
+  return `It ${verbs[0]} the first owner of ${first} of ${whole}, and ${verbs[1]} a replica of ${any}.`;
 }
 
 /** Made-up keys are counted only where their dots can be counted too. */
@@ -90,7 +101,7 @@ function movedLines(topic: ChangeTopic, isCountable: boolean): Line[] {
     : `${groupedCount(ring.moved)} of ${plural(all, "key")}`;
   if (!hasOneCopy(topic)) {
     const copied = percent(topic.preview.copies.sent / topic.preview.keys);
-    return [plain("new first owner:"), loud(count), plain(`new copy: ${copied}`)];
+    return [plain("new first owner:"), loud(count), plain(`new replica: ${copied}`)];
   }
   const { givers, receivers } = partiesOf(topic);
   const verb = change.isPreview ? "would move" : ring.moved === 1 ? "moves" : "move";
@@ -103,18 +114,17 @@ function movedLines(topic: ChangeTopic, isCountable: boolean): Line[] {
 
 const changeSentence = (topic: ChangeTopic) => describeChange(topic, topic.change.isPreview);
 
-/** So many pairs of a holder and an owner fit below the small ring. */
-const pairsMax = 3;
-
-/** "node-4 holds a hint for node-1", or "Hints: on 1 for 5, on 4 for 1". */
+/** "node-4 holds a hint for node-1". The small ring names the targets of several holders beside their discs. */
 function describeHints(hints: KeyTopic["hints"], down: RingSubject["down"], isBrief: boolean): string {
   const held = [...Map.groupBy(hints, ({ holder }) => holder)].map(
     ([holder, own]) =>
       `${holder}${down.has(holder) ? ` (${statusLabel(down.get(holder)!)})` : ""} holds ${own.length === 1 ? "a hint" : "hints"} for ${nodesLabel(own.map(({ target }) => target))}`,
   );
   if (!isBrief || held.length === 1) return held.join("; ");
-  if (hints.length > pairsMax) return `${held.length} nodes hold ${hints.length} hints`;
-  return `Hints: ${hints.map(({ holder, target }) => `on ${shortName(holder)} for ${shortName(target)}`).join(", ")}`;
+  const holders = [...new Set(hints.map(({ holder }) => holder))];
+  return holders.length > ownersNamedMax
+    ? `${holders.length} fallback nodes hold hints`
+    : `Fallback nodes ${holders.map(shortName).join(", ")} hold hints`;
 }
 
 /** Which owners do not run, and who holds hints. Null when there is nothing to say. */
@@ -123,8 +133,8 @@ function troubleOf({ steps, hints }: KeyTopic, down: RingSubject["down"], isBrie
   const status = down.get(absent[0] ?? "");
   const parts = [
     absent.length === 1 &&
-      `Owner ${absent[0]} is ${status === "failed" || status === "leave failed" ? "down" : status}`,
-    absent.length > 1 && `Owners down: ${nodesLabel(absent)}`,
+      `Replica ${absent[0]} is ${status === "failed" || status === "leave failed" ? "down" : status}`,
+    absent.length > 1 && `Replicas down: ${nodesLabel(absent)}`,
     hints.length > 0 && describeHints(hints, down, isBrief),
   ].filter((part) => part !== false);
   return parts.length === 0 ? null : parts.slice(isBrief ? -1 : 0).join("; ");
@@ -137,15 +147,17 @@ function sharesSentence({ shares }: RingSubject): string {
 }
 
 /** The one line below the small ring. */
-export function captionOf(subject: RingSubject, isMagnified: boolean): string {
-  const { topic, active, shares, down } = subject;
+export function captionOf(subject: RingSubject): string {
+  const { topic, down, dots } = subject;
   if (topic.kind === "change") return changeSentence(topic);
   if (topic.kind === "nodes")
-    return isMagnified ? "The top block of the ring, magnified" : "A key belongs to the next nodes clockwise";
-  if (active !== null) return `${active} is first owner of ${percent(shares.get(active) ?? 0)} of the ring`;
+    return `${dots.length === 0 ? "Write" : "Choose"} a key to see its replicas here`;
   if (topic.kind === "strong") return "The crown is the leader of a Raft group";
+  const count = ownersOn(topic.steps).length;
   // The line has room for one part, and the picture marks the owners that are down.
-  return troubleOf(topic, down, true) ?? `The walk from the key, ${isMagnified ? "magnified" : "clockwise"}`;
+  return (
+    troubleOf(topic, down, true) ?? `The next ${count === 1 ? "node" : `${count} distinct nodes`} clockwise`
+  );
 }
 
 /** The two sentences above the large ring. */
@@ -160,12 +172,12 @@ export function headlineOf(subject: RingSubject): readonly [string, string] {
     case "strong":
       return [
         `${topic.key} is a strong key, so it has no owners on the ring.`,
-        "Raft copies it to every node.",
+        "Raft replicates it to every node.",
       ];
     case "key": {
       const owners = ownersOn(topic.steps);
       const rule =
-        owners.length === 1 ? "That is the next node" : `They are the next ${owners.length} different nodes`;
+        owners.length === 1 ? "That is the next node" : `They are the next ${owners.length} distinct nodes`;
       return [
         `${topic.key} belongs to ${ownersLabel(owners)}.`,
         `${troubleOf(topic, down) ?? `${rule} clockwise`}.`,
@@ -174,7 +186,7 @@ export function headlineOf(subject: RingSubject): readonly [string, string] {
     case "nodes":
       return [
         `${sharesSentence(subject)}.`,
-        `A node has ${plural(ring.virtualNodes, "place")}, and owns the arc that ends at ${ring.virtualNodes === 1 ? "it" : "each"}.`,
+        `A node has ${plural(ring.virtualNodes, "virtual node")}, and owns the arc that ends at ${ring.virtualNodes === 1 ? "it" : "each"}.`,
       ];
   }
 }
@@ -193,11 +205,9 @@ function describeDots({ topic, hasSampleDots }: RingSubject): string {
 }
 
 /** What the marks mean that have no label. */
-export function legendOf(subject: RingSubject, { lens, dots, shares }: Scene): string[] {
-  // The shares take the corners, and the caption then names the block.
-  if (shares.length > 0) return [];
+export function legendOf(subject: RingSubject, { lens, dots }: Scene): string[] {
   return [
-    lens !== null && "Top block: magnified above",
+    lens !== null && "Outer arc: the black block, magnified",
     dots.some(({ move }) => move === null) && `Grey dots: ${describeDots(subject)}`,
   ].filter((line) => line !== false);
 }

@@ -34,7 +34,7 @@ export function HealthPanel(props: {
   const warning = copiesWarning(ring.nodes.length, cluster.n);
   const short = health.filter(({ unreadable, unwritable }) => unreadable.length + unwritable.length > 0);
   if (warning === null && short.length === 0)
-    return <p className={styles["hint"]}>Every key has enough owners in reach to be read and written.</p>;
+    return <p className={styles["hint"]}>Every key has enough reachable replicas to be read and written.</p>;
   return (
     <section className={styles["health"]} aria-label="Keys at risk">
       {warning !== null && (
@@ -65,7 +65,8 @@ function Short(props: { readonly health: SideHealth; readonly of: number; readon
         <TriangleAlert aria-hidden className={styles["icon"]} />
         <span>
           {props.isSplit && `On the side of ${nodesLabel(side)}: `}
-          {plural(more.length, "key")} of {props.of} cannot be {both}: too few of their owners are in reach.{" "}
+          {plural(more.length, "key")} of {props.of} cannot be {both}: too few of their replicas are
+          reachable.{" "}
           <Button variant="quiet" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
             {isOpen ? "Hide them" : "Which"}
           </Button>

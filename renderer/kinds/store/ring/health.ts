@@ -37,7 +37,7 @@ export function healthOn(
 export function copiesWarning(nodes: number, n: number): string | null {
   if (n <= nodes) return null;
   const have = nodes === 1 ? "there is only 1 node" : `there are only ${nodes} nodes`;
-  return `Each key should have ${n} copies, but ${have}: two copies would lie on one node and be lost together, so only ${nodes} ${nodes === 1 ? "is" : "are"} kept.`;
+  return `Each key should have ${n} replicas, but ${have}: two replicas would lie on one node and be lost together, so only ${nodes} ${nodes === 1 ? "is" : "are"} kept.`;
 }
 
 export interface SideVerdict {
@@ -67,7 +67,7 @@ export function quorumWarning(
   { n, r, w }: { readonly n: number; readonly r: number; readonly w: number },
 ): string | null {
   if (canRead && canWrite) return null;
-  const count = `${live.length} of ${n} owners can answer`;
+  const count = `${live.length} of ${n} replicas can respond`;
   if (!canRead && !canWrite) return `${count}: reads need ${r} and writes need ${w}, so both are refused.`;
   return canRead
     ? `${count}: writes need ${w} and are refused; reads still work.`

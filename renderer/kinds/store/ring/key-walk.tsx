@@ -26,7 +26,7 @@ export function KeyWalk(props: {
   const owners = ownersOn(steps);
   const sides = reachingGroups(model);
   return (
-    <section className={styles["key"]} aria-label={`Owners of ${keyName}`}>
+    <section className={styles["key"]} aria-label={`Replicas of ${keyName}`}>
       <p>
         <code>{keyName}</code> lies at <code>0x{position.toString(16).padStart(8, "0")}</code>,{" "}
         {(turnOf(position) * 100).toFixed(2)} % of the way round. Clockwise from there:
@@ -43,8 +43,8 @@ export function KeyWalk(props: {
                 {step.role !== "passed" && isHalted(status) && (
                   <span className={styles["dead"]}>✕ {status}</span>
                 )}
-                {step.role === "stand-in" && <span> holds a hint</span>}
-                {step.role === "passed" && <span> passed over{count > 1 && ` ${count} times`}</span>}
+                {step.role === "stand-in" && <span> fallback node, holds a hint</span>}
+                {step.role === "passed" && <span> skipped{count > 1 && ` ${count} times`}</span>}
               </li>
             </Fragment>
           );
@@ -63,7 +63,7 @@ export function KeyWalk(props: {
             <span>
               {where}
               {warning ??
-                `${verdict.live.length} of ${owners.length} owners can answer: reads and writes work.`}
+                `${verdict.live.length} of ${owners.length} replicas can respond: reads and writes work.`}
             </span>
           </p>
         );

@@ -1,14 +1,14 @@
-/** The ring of many places: it is pale, and a lens outside of it magnifies the few places that matter. */
+/** The large ring of many virtual nodes: it is pale, and a lens outside of it magnifies the few that matter. */
 import type { Size } from "../../../base/ui/use-size.ts";
-import { coarse, type WalkStep, turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
-import type { Band } from "../../../../shared/kinds/store/ring/change.ts";
+import { type WalkStep, turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
 import { spread } from "../../../../shared/pictures/drawing/spread.ts";
-import { memoise } from "../../../../shared/memoise.ts";
 import type { RingSubject } from "./subject.ts";
 import {
   ahead,
-  bandsOf,
   changeNotes,
+  coarseBands,
+  discRadii,
+  drawnSteps,
   type Lens,
   type NodeDisc,
   placeLook,
@@ -17,58 +17,28 @@ import {
   type Tracks,
   walkNotes,
   walkOver,
+  walkPitch,
 } from "./track.ts";
 
 /** The ring is turned so that the lens is at the top, unless it is so large that the lens has room all round. */
-export function magnifiedRing(
-  subject: RingSubject,
-  { width, height, em }: Size,
-  unit: number,
-  isLarge: boolean,
-): Tracks {
+export function magnifiedRing(subject: RingSubject, { width, height, em }: Size, unit: number): Tracks {
   const gap = unit * 2.9;
   const hasLens = subject.topic.kind !== "strong";
   const above = hasLens ? gap + unit * (subject.topic.kind === "change" ? 2.4 : 1.3) : unit * 1.3;
-  const isAllRound = isLarge && subject.topic.kind === "key" && Math.min(width, height) > em * 34;
+  const isAllRound = subject.topic.kind === "key" && Math.min(width, height) > em * 34;
   const below = isAllRound ? above : unit * (subject.leaders.length > 0 ? 1.2 : 0.7);
   const beside = isAllRound ? above : unit * 4.5;
   const radius = Math.max(unit * 2, Math.min((height - above - below) / 2, width / 2 - beside));
   const shown = hasLens ? magnified(subject) : null;
   const middle = shown === null ? 0 : shown.start + shown.turns.at(-1)! / 2;
   const turned = isAllRound ? 0 : -middle;
-  const cells = Math.round((2 * Math.PI * radius) / (unit * 0.36));
-  const bands = coarseBands(subject, cells).map((band) => ({
-    ...band,
-    from: band.from + turned,
-    to: band.to + turned,
-  }));
+  const bands = coarseBands(subject, radius, unit, turned);
   return {
     centre: { x: width / 2, y: (height + above - below) / 2 },
     ring: { radius, thickness: unit * 0.7, bands, discs: [], walk: null, notes: [] },
     lens: shown === null ? null : lensOf(subject, shown, radius + gap, middle + turned, unit),
     turned,
   };
-}
-
-const keptBands = memoise((_ring: RingSubject["ring"]) => new Map<string, readonly Band[]>());
-const keptMax = 8;
-
-/** The last results are kept, because thousands of arcs take longer than a frame, and they seldom change. */
-function coarseBands(subject: RingSubject, cells: number): readonly Band[] {
-  const { ring, active, topic } = subject;
-  const kept = keptBands(ring);
-  const name = JSON.stringify([active, topic.kind === "change" && topic.change, cells]);
-  if (!kept.has(name)) {
-    if (kept.size >= keptMax) kept.clear();
-    const exact = bandsOf(subject);
-    kept.set(
-      name,
-      exact.length <= cells
-        ? exact
-        : coarse(exact, cells, ({ node, isHighlighted }) => `${isHighlighted} ${node}`),
-    );
-  }
-  return kept.get(name)!;
 }
 
 /** Neighbouring places, and how far each lies after `start`. */
@@ -79,8 +49,6 @@ interface Magnified {
 }
 
 const piecePlaces = 5;
-/** The room of a disc on the walk, in radii: enough that the line shows between two. */
-const walkPitch = 2.9;
 
 const seenFrom = (position: number, steps: readonly WalkStep[]) => ({
   start: turnOf(position),
@@ -90,14 +58,7 @@ const seenFrom = (position: number, steps: readonly WalkStep[]) => ({
 
 /** The walk from the key. Without one, a piece with many different nodes, around a place of the node in question. */
 function magnified({ ring: { points }, topic, active }: RingSubject): Magnified {
-  if (topic.kind === "key") {
-    // The places between the stand-ins would be the larger part, and explain nothing. A dashed line stands for them.
-    const last = topic.steps.findLastIndex(({ role }) => role === "owner");
-    return seenFrom(
-      topic.position,
-      topic.steps.filter(({ role }, index) => index <= last || role === "stand-in"),
-    );
-  }
+  if (topic.kind === "key") return seenFrom(topic.position, drawnSteps(topic));
   const wanted = topic.kind === "change" ? topic.change.node : active;
   const count = Math.min(piecePlaces, points.length);
   const pieces = points
@@ -172,15 +133,4 @@ function lensOf(subject: RingSubject, shown: Magnified, radius: number, middle: 
     .map((arc) => ({ ...arc, node: arc.giver, receiver: arc.node }));
   const notes = topic.kind === "change" ? changeNotes(topic, frame, moves, unit) : [];
   return { ...frame, thickness: unit * 0.55, bands: arcs, walk: null, notes };
-}
-
-/** On a long walk the places that are passed over shrink to beads first, and then all discs shrink. */
-function discRadii(steps: readonly WalkStep[], unit: number, lengthMax: number): number[] {
-  const sized = (passed: number) =>
-    steps.map(({ role }) => unit * (role === "passed" ? passed : role === "stand-in" ? 0.85 : 1));
-  const lengthOf = (radii: readonly number[]) =>
-    radii.reduce((sum, radius) => sum + radius * walkPitch, unit * 1.4);
-  if (lengthOf(sized(0.68)) <= lengthMax) return sized(0.68);
-  const beads = sized(0.22);
-  return beads.map((radius) => radius * Math.min(1, lengthMax / lengthOf(beads)));
 }

@@ -36,7 +36,7 @@ export function MovedBars({
       />
       {real !== null && (
         <Bar
-          name={`with ${plural(virtualNodes, "place")} each`}
+          name={`with ${plural(virtualNodes, "virtual node")} each`}
           {...shareOf(real.ring.moved, real.keys)}
           colour={colour.strong}
         />

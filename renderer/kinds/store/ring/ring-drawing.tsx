@@ -38,6 +38,9 @@ export function RingDrawing(props: {
     <svg className={styles["svg"]} width={size.width} height={size.height} aria-hidden>
       <g transform={`translate(${centre.x},${centre.y})`}>
         {lens !== null && <LensFrame lens={lens} ring={ring} />}
+        {scene.isSchematic && (
+          <circle className={styles["rail"]} r={ring.radius} strokeWidth={ring.thickness} />
+        )}
         <Along track={ring} colours={colours} unit={unit} />
         {lens !== null && (
           <>
@@ -78,20 +81,6 @@ export function RingDrawing(props: {
           >
             {text}
           </text>
-        ))}
-        {scene.shares.map((share) => (
-          <g key={share.node}>
-            <RingPosition disc={share} colours={colours} />
-            <text
-              className={styles["share"]}
-              x={share.x + unit * 1.1}
-              y={share.y}
-              dy="0.35em"
-              fontSize={unit * noteUnits}
-            >
-              {share.text}
-            </text>
-          </g>
         ))}
         <Middle
           lines={middleOf(subject, scene.isCountable)}

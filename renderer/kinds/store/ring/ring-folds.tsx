@@ -171,8 +171,8 @@ function Ways({ topic: { preview, change, n } }: { readonly topic: ChangeTopic }
         </ul>
       ))}
       <p className={styles["hint"]}>
-        These are the changes of the first owner. With {plural(n, "copy", "copies")} of each key,{" "}
-        {percent(copies.sent / copies.all)} of all copies {change.isPreview ? "would be" : "are"} sent to
+        These are the changes of the first owner. With {plural(n, "replica")} of each key,{" "}
+        {percent(copies.sent / copies.all)} of all replicas {change.isPreview ? "would be" : "are"} sent to
         another node.
       </p>
     </>

@@ -20,7 +20,6 @@ import { RingDrawing } from "./ring-drawing.tsx";
 import { RingFolds } from "./ring-folds.tsx";
 import styles from "./ring.module.css";
 import { sceneOf } from "./scene.ts";
-import type { RingSubject } from "./subject.ts";
 import { useRingSubject } from "./use-subject.ts";
 import { captionOf, headlineOf, legendOf, spokenOf } from "./captions.ts";
 
@@ -31,8 +30,8 @@ export function RingView({ isLarge = false }: { readonly isLarge?: boolean }) {
     return (
       <EmptyState icon={CircleDashed} title="The hash ring appears here">
         <NoCluster>
-          Start a cluster from the cluster menu: each node takes its places on the ring, and each key has its
-          owners.
+          Start a cluster from the cluster menu: each node gets virtual nodes on the ring, and each key gets
+          its replicas.
         </NoCluster>
       </EmptyState>
     );
@@ -50,23 +49,8 @@ interface RingProps {
 
 function SmallRing({ model, cluster }: RingProps) {
   const { subject } = useRingSubject(model, cluster, null);
-  const { topic, active, ring } = subject;
-  // Before the first key, hundreds of places are only stripes.
-  if (topic.kind !== "nodes" || active !== null || ring.virtualNodes === 1 || model.keys.size > 0)
-    return <RingFigure subject={subject} />;
-  const count = ring.nodes.length;
-  const owners = cluster.n < count ? `${cluster.n} of the ${count} nodes` : "every node";
-  return (
-    <EmptyState icon={CircleDashed} title="Where does a key live?">
-      <p>Each key is kept by {owners}. Write one to see how its place on the ring decides that.</p>
-    </EmptyState>
-  );
-}
-
-function RingFigure({ subject }: { readonly subject: RingSubject }) {
   const [box, size] = useSize<HTMLDivElement>();
   const scene = size === null ? null : sceneOf(subject, size, false);
-  const caption = captionOf(subject, scene?.lens !== null);
   return (
     <figure className={styles["small"]} data-picture="ring">
       <div ref={box} className={styles["drawing"]}>
@@ -74,7 +58,7 @@ function RingFigure({ subject }: { readonly subject: RingSubject }) {
         {scene !== null && <Legend lines={legendOf(subject, scene)} />}
         <Aloud>{spokenOf(subject)}</Aloud>
       </div>
-      <figcaption>{caption}</figcaption>
+      <figcaption>{captionOf(subject)}</figcaption>
     </figure>
   );
 }
@@ -107,7 +91,7 @@ function LargeRing({ model, cluster }: RingProps) {
           <b>
             {places !== cluster.virtualNodes && (
               <>
-                <span className={styles["whatIf"]}>What if: {plural(places, "place")} each</span>{" "}
+                <span className={styles["whatIf"]}>What if: {plural(places, "virtual node")} each</span>{" "}
               </>
             )}
             {first}
@@ -154,7 +138,7 @@ function PlacesSlider(props: {
   return (
     <div className={styles["slider"]}>
       <p className={styles["method"]}>
-        <label htmlFor={id}>Places for each node</label> <b>{places}</b>
+        <label htmlFor={id}>Virtual nodes per node</label> <b>{places}</b>
       </p>
       <input
         id={id}
@@ -162,7 +146,7 @@ function PlacesSlider(props: {
         min={0}
         max={stops.length - 1}
         value={stops.indexOf(places)}
-        aria-valuetext={plural(places, "place")}
+        aria-valuetext={plural(places, "virtual node")}
         aria-describedby={`${id}-note`}
         onChange={(event) => props.onChange(stops[event.target.valueAsNumber]!)}
       />

@@ -1,11 +1,12 @@
 /** What is drawn along a circle, for the ring itself and for the lens: arcs, discs, the walk and notes. */
-import { onCircle } from "../../../../shared/pictures/drawing/shapes.ts";
+import { clamp, onCircle } from "../../../../shared/pictures/drawing/shapes.ts";
 import { distance, type Point } from "../../../cluster/geometry.ts";
 import { ellipsise, abbreviate } from "../../../../shared/text/abbreviate.ts";
 import type { Disc } from "../../../cluster/labels.ts";
 import {
   type Arc,
   arcsOf,
+  coarse,
   type Move,
   type WalkStep,
   turnOf,
@@ -15,6 +16,8 @@ import { roleIn } from "../../../../shared/kinds/store/trace/ring/words.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 import { short } from "../../../../shared/pictures/drawing/path.ts";
 import { type Band, bandsOfChange } from "../../../../shared/kinds/store/ring/change.ts";
+import { memoise } from "../../../../shared/memoise.ts";
+import { shortName } from "../../../base/nodes.ts";
 import { statusLabel } from "../../../../shared/trace/faults/labels.ts";
 
 export interface NodeDisc extends Disc {
@@ -61,6 +64,8 @@ export interface Tracks {
   readonly lens: Lens | null;
   /** How far the whole ring is turned. */
   readonly turned: number;
+  /** A plain circle, without the arcs of all nodes. */
+  readonly isSchematic?: boolean;
 }
 
 /** The point of a circle around the origin. */
@@ -81,6 +86,48 @@ export function arcPath({ from, to }: Span, radius: number): string {
 export function bandsOf({ ring, topic, active }: RingSubject): Band[] {
   if (topic.kind === "change") return bandsOfChange(topic);
   return arcsOf(ring.points).map((arc) => ({ ...arc, isHighlighted: arc.node === active }));
+}
+
+const keptBands = memoise((_ring: RingSubject["ring"]) => new Map<string, readonly Band[]>());
+const keptMax = 8;
+
+/** Arcs that are too thin to see are merged. The last results are kept, because thousands take longer than a frame. */
+export function coarseBands(subject: RingSubject, radius: number, unit: number, turned: number): Band[] {
+  const { ring, active, topic } = subject;
+  const cells = Math.round((2 * Math.PI * radius) / (unit * 0.36));
+  const kept = keptBands(ring);
+  const name = JSON.stringify([active, topic.kind === "change" && topic.change, cells]);
+  if (!kept.has(name)) {
+    if (kept.size >= keptMax) kept.clear();
+    const exact = bandsOf(subject);
+    kept.set(
+      name,
+      exact.length <= cells
+        ? exact
+        : coarse(exact, cells, ({ node, isHighlighted }) => (isHighlighted ? "" : node)),
+    );
+  }
+  return kept.get(name)!.map((band) => ({ ...band, from: band.from + turned, to: band.to + turned }));
+}
+
+/** The virtual nodes between the fallback nodes would be the larger part, and explain nothing. A dashed line stands for them. */
+export function drawnSteps({ steps }: KeyTopic): WalkStep[] {
+  const last = steps.findLastIndex(({ role }) => role === "owner");
+  return steps.filter(({ role }, index) => index <= last || role === "stand-in");
+}
+
+/** The room of a disc on the walk, in radii: enough that the line shows between two. */
+export const walkPitch = 2.9;
+
+/** On a long walk the skipped virtual nodes shrink to beads first, and then all discs shrink. */
+export function discRadii(steps: readonly WalkStep[], unit: number, lengthMax: number): number[] {
+  const sized = (passed: number) =>
+    steps.map(({ role }) => unit * (role === "passed" ? passed : role === "stand-in" ? 0.85 : 1));
+  const lengthOf = (radii: readonly number[]) =>
+    radii.reduce((sum, radius) => sum + radius * walkPitch, unit * 1.4);
+  const fitting = (lengthMax - lengthOf(sized(0))) / (lengthOf(sized(1)) - lengthOf(sized(0)) || 1);
+  const radii = sized(clamp(fitting, 0.22, 0.68));
+  return radii.map((radius) => radius * Math.min(1, lengthMax / lengthOf(radii)));
 }
 
 /** How far clockwise a position lies from another, in turns. */
@@ -108,7 +155,7 @@ export function keyDisc({ radius, discs }: Along, turn: number, unit: number): D
 }
 
 export function walkNotes(
-  { key, others = [] }: KeyTopic,
+  { key, others = [], hints }: KeyTopic,
   along: Along,
   from: number,
   down: RingSubject["down"],
@@ -121,7 +168,12 @@ export function walkNotes(
       const isStandIn = disc.look === "stand-in";
       if (disc.look === "down" || (isStandIn && down.has(disc.node)))
         return [{ text: statusLabel(down.get(disc.node) ?? ""), tone: "down", beside: disc }];
-      return isStandIn ? [{ text: "hint", tone: "plain", beside: disc }] : [];
+      if (!isStandIn) return [];
+      const targets = hints
+        .filter(({ holder }) => holder === disc.node)
+        .map(({ target }) => shortName(target));
+      const noun = targets.length === 1 ? "hint" : "hints";
+      return [{ text: `${noun} for ${targets.join(", ")}`, shorter: noun, tone: "plain", beside: disc }];
     }),
   ];
 }

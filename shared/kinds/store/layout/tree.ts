@@ -1,4 +1,4 @@
-/** The layout of a Merkle tree, for the window, slides and exports: below each opened branch, a fan of its children. */
+/** The layout of a Merkle tree, for slides and exports: below each opened branch, a fan of its children. */
 import type { Box, Point } from "../../../pictures/drawing/shapes.ts";
 import { spread } from "../../../pictures/drawing/spread.ts";
 
@@ -8,7 +8,7 @@ export interface TreeLevel {
   readonly pitchMax: number;
 }
 
-export interface TreeRow {
+interface TreeRow {
   readonly y: number;
   readonly xs: readonly number[];
   /** Where each fan hangs. Empty for the root. */

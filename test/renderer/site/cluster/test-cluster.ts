@@ -28,7 +28,7 @@ export function testCluster(visits: Visits): void {
 
     await writeOnBothSides(page);
     await page.getByRole("heading", { name: "Two concurrent writes" }).waitFor();
-    await page.getByText("1 of 1 key differs.").waitFor();
+    await page.getByText("1 of 1 shared key differs.").waitFor();
     expect(await controls(page).innerText()).toMatch(/^Simulated[^]*nodes 4, 5 cut off[^]*node-3 killed/);
 
     await press(page, "Heal");

@@ -47,7 +47,7 @@ it.each<[string, () => Partial<Seen>]>([
   ["entry", () => ({ marks: ["node-1 3"] })],
   ["pair", () => diff({ pair: ["node-1", "node-2"] })],
   ["offered keys", () => diff({ offered: ["cart"] })],
-  ["sentence", () => diff({ sentences: ["1 of 2 keys differs."] })],
+  ["sentence", () => diff({ sentences: ["1 of 2 shared keys differs."] })],
   ["share", () => ({ change: { node: "node-3", sentence: "All other keys stay where they are." } })],
   ["dropped", () => drawn(() => ({ said: [] }))],
   [

@@ -126,16 +126,19 @@ function readerOf(diff: SeenDiff, { truth, events, subject, at }: Given): (sente
   const hasCarried = (name: RegExp) =>
     owned.some((each) => pair.some((node) => name.test(truth.carrier(node, each, at) ?? "")));
   const rules: [RegExp, (numbers: number[], text: string) => boolean][] = [
-    [/^# of # keys? differs?\./, ([some, all]) => some === now.length && all === held(at).length],
-    [/^# of # keys? differed\./, ([some, all]) => some === then.length && all === held(diff.at).length],
+    [/^# of # shared keys? differs?\./, ([some, all]) => some === now.length && all === held(at).length],
+    [
+      /^# of # shared keys? differed\./,
+      ([some, all]) => some === then.length && all === held(diff.at).length,
+    ],
     [/keys? (was|were) repaired\./, ([some]) => some === sum(/exchange-ended/, "local")],
-    [/that both own (is|are) equal/, ([all = 1]) => now.length === 0 && all === held(at).length],
-    [/^No key belongs/, () => held(at).length === 0],
+    [/^Their # shared keys? (is|are) identical/, ([all]) => now.length === 0 && all === held(at).length],
+    [/^They share no key/, () => held(at).length === 0],
     [/^They agree on this key/, () => held(at).includes(key) && !now.includes(key)],
     [/^Neither holds this key/, () => !held(at).includes(key)],
     [/^They differ in # other/, ([some]) => some === now.length],
     [
-      /^(Repaired|Refilled) /,
+      /^(Repaired|Resynced) /,
       (_, text) => Object.entries(carriers).every(([word, name]) => !text.includes(word) || hasCarried(name)),
     ],
     [/^Comparing # hash/, ([hashes]) => hashes === sum(/^COMPARE(_KEYS)?$/, "send")],
@@ -162,7 +165,7 @@ function judgeChange({ change }: Seen, { truth, at }: Given): string[] {
     Math.abs(Number(pattern.exec(change.sentence)?.[1]) - (100 * count) / keys.length) <= tolerance;
   const isTrue =
     isSaid(/first owner of (\d+) %/, places.filter((place) => place === 0).length) &&
-    isSaid(/copy of (\d+) %/, places.filter((place) => place >= 0).length);
+    isSaid(/replica of (\d+) %/, places.filter((place) => place >= 0).length);
   return isTrue ? [] : [`share: ${change.sentence}`];
 }
 

@@ -9,7 +9,7 @@ import { doubtedAmong, factsOf, type NodeFacts } from "../../../../renderer/clus
 import { placeMapLabels, usualValue } from "../../../../renderer/cluster/place-map-labels.ts";
 import { shownLinks } from "../../../../renderer/cluster/shown-links.ts";
 import { keyState } from "../../../../renderer/inspector/key-state.ts";
-import { layoutOf, roomIn } from "../../../../renderer/kinds/store/merkle/layout.ts";
+import { layoutOf } from "../../../../renderer/kinds/store/merkle/layout.ts";
 import { descentOf, sceneOf } from "../../../../renderer/kinds/store/merkle/scene.ts";
 import { comparedIn } from "../../../../renderer/kinds/store/merkle/value-box.ts";
 import { columnsOf } from "../../../../renderer/kinds/store/raft/cells.ts";
@@ -27,6 +27,7 @@ import type { Note } from "../../../../renderer/kinds/store/ring/track.ts";
 import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import { dottedCopiesAt } from "../../../../shared/kinds/store/trace/replicas/key-history.ts";
 import { focusAt } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
+import { withHashes } from "../../../../shared/kinds/store/trace/divergence/hashes.ts";
 import { ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
 import { groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { markedEntries, marksIn } from "../../../../shared/kinds/store/trace/raft/marked.ts";
@@ -220,20 +221,20 @@ function seeDiff({ eventLog, model, at, shown }: Moment) {
     at: isBefore ? focus.at : at,
     values: withoutNothing(textsOf(values)),
   }));
+  const levels = withHashes(scene.levels, eventLog, focus.placement, focus.diff.pair, at);
   const drawings = sizes([372, 179], [719, 490]).flatMap((size): Drawing[] => {
-    const room = roomIn(size, size.isLarge, compared);
-    if (room.box === null) return [];
-    const { box, rows } = layoutOf(scene.levels, room);
-    const [width, height] = [room.box.width * room.em, room.box.height * room.em];
+    const { rows, values } = layoutOf({ ...scene, levels }, compared, size, size.isLarge);
+    if (values === null) return [];
+    const { box, place } = values;
     return [
       {
         name: `Merkle diff of ${size.width}`,
         bounds: boundsOf(size),
         wanted: [key!],
-        said: [room.box.title],
-        values: room.box.sides.flatMap(({ values }) => values),
-        labels: [{ x: box.left + width / 2, y: box.top + height / 2, width, height, text: room.box.title }],
-        discs: rows.flatMap(({ xs, y }) => xs.map((x) => ({ x, y, radius: room.em / 2 }))),
+        said: [box.title],
+        values: box.sides.flatMap((side) => side.values),
+        labels: [{ ...place, text: box.title }, ...rows.flatMap(({ boxes }) => boxes)],
+        discs: [],
       },
     ];
   });

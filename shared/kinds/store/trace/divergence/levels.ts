@@ -20,7 +20,7 @@ export interface TreeNode {
   readonly isEmpty: boolean;
   /** Number of differing keys below it; 0 if that is not known. */
   readonly differing: number;
-  /** As a comparison sent them: that of the asking node, and that of the other. */
+  /** Of both nodes, where a comparison has sent them and they are still current. See ./hashes.ts. */
   readonly hashes?: readonly [string, string];
 }
 
@@ -157,13 +157,12 @@ function branchTreeNode(name: string, branch: Branch): TreeNode {
   const { verdict, asked, answered } = branch;
   const differing = keysBelow(branch).filter((pair) => pair.verdict === "differs").length;
   const isEmpty = asked === "" && !answered;
-  return { name, verdict, isEmpty, differing, ...(answered !== null && { hashes: [asked, answered] }) };
+  return { name, verdict, isEmpty, differing };
 }
 
-const keyTreeNode = ({ key, verdict, asked, answered }: KeyPair): TreeNode => ({
+const keyTreeNode = ({ key, verdict }: KeyPair): TreeNode => ({
   name: key,
   verdict,
   isEmpty: false,
   differing: verdict === "differs" ? 1 : 0,
-  ...(answered !== null && { hashes: [asked, answered] }),
 });

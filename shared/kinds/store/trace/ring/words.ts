@@ -24,7 +24,7 @@ export function describeSetback({
       return [`The leave of ${node} has failed`, "Start it again, and repeat the leave."];
     case "given up":
       return [
-        `The ${kind} of ${node} was given up`,
+        `The ${kind} of ${node} was abandoned`,
         kind === "join"
           ? "The other nodes have kept their arcs."
           : "It was started again, and has kept its arcs.",
@@ -63,7 +63,7 @@ export function roleIn(change: MemberChange): string {
 
 /** For the middle of the ring. Null for a change that goes on or is complete. */
 export function setbackLines({ kind, node, setback }: MemberChange): [string, string] | null {
-  const states = { waits: `waits for ${node}`, failed: "has failed", "given up": "was given up" };
+  const states = { waits: `waits for ${node}`, failed: "has failed", "given up": "was abandoned" };
   return setback === undefined ? null : [`The ${kind}`, states[setback]];
 }
 
@@ -81,7 +81,7 @@ export function progressLines(progress: Progress): [count: string, ...rest: stri
   if (!progress.hasSwitched || cleanup.all === 0) return [count, verb];
   if (cleanup.unknown > 0) return [count, verb, "cleanup not known"];
   const left = cleanup.all - cleanup.done;
-  return [count, verb, left === 0 ? "no old copy left" : `${counted(left, "old copy", "old copies")} left`];
+  return [count, verb, left === 0 ? "no old replica left" : `${counted(left, "old replica")} left`];
 }
 
 interface ProgressBar {
@@ -104,13 +104,13 @@ export function progressBars(progress: Progress): ProgressBar[] {
   return [
     ...barOf("Keys that have arrived", "arrival"),
     { name: "Arcs have their new owner", text: hasSwitched ? "yes" : unswitched, share: Number(hasSwitched) },
-    ...barOf("Old copies cleaned up", "cleanup"),
+    ...barOf("Old replicas cleaned up", "cleanup"),
   ];
 }
 
 export const stageLabels: Readonly<Record<KeyStage, string>> = {
   awaited: "not arrived",
-  copied: "arrived, old copy left",
+  copied: "arrived, old replica left",
   moved: "arrived",
   unknown: "not known",
 };
@@ -125,12 +125,12 @@ export function progressNotes(progress: Progress): string[] {
     setback === "failed" &&
       !progress.hasSwitched &&
       hasArrivals &&
-      `A key counts as arrived when any owner has sent it. The leave also needs the copies of ${node}, which may be newer.`,
+      `A key counts as arrived when any owner has sent it. The leave also needs the replicas on ${node}, which may be newer.`,
     there > 0 && `The new owners still had ${counted(there, "other key")} from an earlier time.`,
     progress.hasSwitched &&
       setback === undefined &&
       done < all &&
-      "A cleanup drops a copy only when all its owners answer.",
+      "A cleanup drops a replica only when all its owners respond.",
     !progress.isComplete && "The nodes may store more keys than are counted here.",
   ].filter((note) => note !== false);
 }

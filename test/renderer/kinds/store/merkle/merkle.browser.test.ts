@@ -7,6 +7,7 @@ describe("the Merkle diff", () => {
   const real = useSimulatedWindow();
   const view = () => real.panel("merkle");
   const tree = (words: RegExp) => view().getByRole("img", { name: words });
+  const boxes = (text: RegExp) => view().locator("svg text").filter({ hasText: text });
 
   it("shows a repair on demand, and steps back through its messages when enlarged", async () => {
     const { page, button, complaints } = real;
@@ -15,15 +16,18 @@ describe("the Merkle diff", () => {
     expect(await tree(/Merkle trees/).count()).toBe(0);
     await button("Make these two differ").focus();
     await page.keyboard.press("Enter");
-    await view().getByText("1 of 40 keys differs.").waitFor();
+    await view().getByText("1 of 40 shared keys differs.").waitFor();
     await tree(/the roots differ; 15 of 16 equal/).waitFor();
+    await boxes(/^differs$/)
+      .first()
+      .waitFor();
     await view().getByText("1: milk").waitFor();
     await view().getByText("2: bread").waitFor();
     await page.getByText("rule: keep the difference").first().waitFor();
     await axe.look("a difference", '[data-part="merkle"]');
     await button("Compare and repair").and(page.locator(":focus")).waitFor();
     await page.keyboard.press("Enter");
-    await view().getByText("1 of 40 keys was repaired.").waitFor();
+    await view().getByText("1 of 40 shared keys was repaired.").waitFor();
     await view().getByText("before the repair").waitFor();
     await view().getByText("repairs", { exact: true }).waitFor({ state: "attached" });
 
@@ -34,12 +38,13 @@ describe("the Merkle diff", () => {
     await axe.look("a repair", '[data-part="merkle"]');
     await button("First message").click();
     await view()
-      .getByText(/one hash over all the keys both own/)
+      .getByText(/one hash over all their shared keys/)
       .waitFor();
     await tree(/not compared yet/).waitFor();
     await button("Next message").click();
     await tree(/: the roots differ$/).waitFor();
-    await view().getByLabel("against").selectOption("node-3");
+    await boxes(/^[0-9a-f]{4,} ≠ [0-9a-f]{4,}$/).waitFor();
+    await view().getByLabel("Other replica").selectOption("node-3");
     await button("Compare now").click();
     await view().getByText("One hash was enough.").waitFor();
     expect(axe.found).toEqual([]);
@@ -54,7 +59,7 @@ describe("the Merkle diff", () => {
     await running.call("data.put", { node: "node-3", key: "cart", value: "eggs", w: 1 });
     await view().getByText("Heal the network to see the repair.").waitFor();
     await view()
-      .getByText(/node-[12] against node-3/)
+      .getByText(/node-[12] and node-3/)
       .waitFor();
     await view()
       .getByText(/[12]: milk/)

@@ -29,16 +29,16 @@ function scenesOf({ eventLog }: Watched, focus: Focus): Scene[] {
 }
 
 const said = (watched: Watched, focus = watched.focus()) =>
-  scenesOf(watched, focus).at(-1)!.sentences.join(" ");
+  scenesOf(watched, focus).at(-1)!.sentences.join(" ").trim();
 
 const shown = ({ diff, key }: Focus) => `${diff.pair.join("")} ${key}`;
 
 describe("the scene of the Merkle diff", () => {
   it("is calm without keys and with equal ones", () => {
     const watched = Watched.of(nodes);
-    expect(said(watched)).toBe("No key belongs to both yet. Equal roots mean equal data.");
+    expect(said(watched)).toBe("They share no key yet.");
     watched.fill(3);
-    expect(said(watched)).toBe("The 3 keys that both own are equal. One hash proves it.");
+    expect(said(watched)).toBe("Their 3 shared keys are identical.");
   });
 
   it("shows a difference during a partition, then the hint that repaired it, and then nothing", () => {
@@ -47,14 +47,14 @@ describe("the scene of the Merkle diff", () => {
     watched.lab.act({ name: "isolate", value: C });
     watched.lab.put("A", "key-1", "new");
     expect(watched.focus()).toMatchObject({ diff: { pair: ["A", "C"] }, lead: { key: "key-1" } });
-    expect(said(watched)).toBe("1 of 3 keys differs. Heal the network to see the repair.");
+    expect(said(watched)).toBe("1 of 3 shared keys differs. Heal the network to see the repair.");
     watched.lab.run(1_500);
     watched.lab.act({ name: "heal", value: "cuts" });
     watched.lab.until(() => watched.lab.events.at(-1)!.name === "hints-delivered", 60_000);
     watched.lab.run(5_000);
-    expect(said(watched)).toBe("1 of 3 keys differed. Repaired by a hint.");
+    expect(said(watched)).toBe("1 of 3 shared keys differed. Repaired by a hint.");
     watched.lab.run(15_000);
-    expect(said(watched)).toBe("The 3 keys that both own are equal. One hash proves it.");
+    expect(said(watched)).toBe("Their 3 shared keys are identical.");
   });
 
   it("names no total when the nodes hold keys that the recording does not know", () => {
@@ -75,8 +75,10 @@ describe("the scene of the Merkle diff", () => {
       })!;
       return sceneOf(focus, { eventLog, model, canAct: true }).sentences[0];
     };
-    expect(saidAfter(() => watched.compare("A", "C"))).toBe("All their keys are equal.");
-    expect(saidAfter(() => watched.lab.put("A", "key-1", "new"))).toBe("All their keys are equal.");
+    expect(saidAfter(() => watched.compare("A", "C"))).toBe("All their shared keys are identical.");
+    expect(saidAfter(() => watched.lab.put("A", "key-1", "new"))).toBe(
+      "All their shared keys are identical.",
+    );
     expect(saidAfter(() => watched.writeWithout("C", ["key-2"]))).toBe("1 key differs.");
   });
 
@@ -120,7 +122,7 @@ describe("the scene of the Merkle diff", () => {
     watched.lab.run(1_000);
     for (const key of ["key-0", "key-1", "key-2"].map(asKey))
       expect(said(watched, watched.focus({ key }))).toBe(
-        "3 of 4 keys differed. Repaired by comparison and read repair.",
+        "3 of 4 shared keys differed. Repaired by comparison and read repair.",
       );
   });
 
@@ -137,10 +139,10 @@ describe("the scene of the Merkle diff", () => {
       [
         "open: A sends its root. Does C have the same?",
         "open: The roots differ. So some key must differ.",
-        "open: 15 of 16 equal. Only what differs is opened.",
+        "open: 15 of 16 equal. Equal subtrees are skipped.",
         "differs: Comparing 24 hashes finds 1 key. The nodes check once more.",
-        "travels: Comparing 24 hashes finds 1 key. The repair travels.",
-        "repaired: 1 of 100 keys was repaired. Comparing 24 hashes found it.",
+        "travels: Comparing 24 hashes finds 1 key. The repair is in flight.",
+        "repaired: 1 of 100 shared keys was repaired. Comparing 24 hashes found it.",
       ]
     `);
     expect(scenes.at(-1)!.levels.map((level) => describeLevel(level, true))).toMatchInlineSnapshot(`
@@ -163,7 +165,9 @@ describe("the scene of the Merkle diff", () => {
     expect(exchange.ended?.outcome).toBe("equal");
     expect(describeOutcome(watched.eventLog, exchange)).toBe("repaired meanwhile by a read repair");
     const before = pair("A", "C");
-    expect(said(watched, watched.focus({ before }))).toBe("1 of 1 key differed. Repaired by a read repair.");
+    expect(said(watched, watched.focus({ before }))).toBe(
+      "1 of 1 shared key differed. Repaired by a read repair.",
+    );
     expect(said(watched, watched.focus({ exchange }))).toBe(
       "The roots differed. Repaired meanwhile by a read repair.",
     );
@@ -177,10 +181,10 @@ describe("the scene of the Merkle diff", () => {
     watched.compare("A", "C");
     watched.lab.run(2_000);
     const focus = watched.focus();
-    expect(said(watched, focus)).toBe("The comparison was given up. No answer came from C in time.");
+    expect(said(watched, focus)).toBe("The comparison was abandoned. C did not respond in time.");
     expect(scenesOf(watched, focus).at(-1)!.levels[0]!.treeNodes[0]!.verdict).toBe("open");
     expect(describeMessage(focus.exchange!, focus.exchange!.messages[1]!)).toBe(
-      "C answers. The message did not arrive in time.",
+      "C responds. The message did not arrive in time.",
     );
   });
 

@@ -39,7 +39,7 @@ describe("keys at risk", () => {
 
   it("have fewer copies than wanted when there are fewer nodes", () => {
     expect(copiesWarning(3, 3)).toBeNull();
-    expect(copiesWarning(2, 3)).toMatch(/3 copies, but there are only 2 nodes/);
+    expect(copiesWarning(2, 3)).toMatch(/3 replicas, but there are only 2 nodes/);
     expect(copiesWarning(1, 2)).toMatch(/only 1 is kept/);
   });
 });

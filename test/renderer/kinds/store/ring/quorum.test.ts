@@ -17,7 +17,7 @@ describe("the quorum of a key", () => {
 
   it("warns when the owners that run fall below it", () => {
     expect(warn(["a", "b"])[0]).toBe(
-      "1 of 3 owners can answer: reads need 2 and writes need 2, so both are refused.",
+      "1 of 3 replicas can respond: reads need 2 and writes need 2, so both are refused.",
     );
     expect(warn(["a"], all, { n: 3, r: 1, w: 3 })[0]).toMatch(
       /writes need 3 and are refused; reads still work/,

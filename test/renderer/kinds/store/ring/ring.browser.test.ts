@@ -11,9 +11,10 @@ const drawn = (view: string, text: string | RegExp) =>
 describe("ring and cluster", () => {
   it("follow a key into a partition, and a selected node", async () => {
     const { page, running, panel } = real;
-    await panel("ring").getByText("Each key is kept by every node.").waitFor();
+    await panel("ring").getByText("Write a key to see its replicas here").waitFor();
     await running.call("data.put", { node: "node-1", key: "cart", value: "bread", w: 3 });
-    await drawn("ring", "nodes 2, 1, 3").waitFor();
+    await drawn("ring", "replicas: 2, 1, 3").waitFor();
+    await panel("ring").getByText("The next 3 distinct nodes clockwise", { exact: true }).waitFor();
     await expect.poll(() => drawn("cluster", "bread").count()).toBe(3);
 
     await running.call("partition.make", { kind: "isolate", node: "node-3" });
@@ -24,10 +25,11 @@ describe("ring and cluster", () => {
     expect(await panel("cluster").locator("[data-link]").count()).toBe(1);
 
     await page.locator("[data-node=node-3]").click();
-    await panel("ring").locator("[data-loud=node-3]").waitFor();
     await drawn("cluster", /^(suspected|thought dead)/).waitFor();
     const axe = new Axe(real);
     for (const view of ["cluster", "ring"]) await axe.look(view, `[data-part="${view}"]`);
+    await real.enlarge("ring");
+    await panel("ring").locator("[data-loud=node-3]").first().waitFor();
     expect([...axe.found, ...real.complaints]).toEqual([]);
   });
 
@@ -41,7 +43,7 @@ describe("ring and cluster", () => {
     };
     await expect.poll(() => shares.count()).toBe(3);
     expect(await spread()).toBeLessThan(10);
-    await page.getByRole("slider", { name: "Places for each node" }).press("Home");
+    await page.getByRole("slider", { name: "Virtual nodes per node" }).press("Home");
     await page.getByText("Only a what-if: this cluster has 150.").waitFor();
     expect(await spread()).toBeGreaterThan(20);
     expect(await panel("ring").locator("[data-look]").count()).toBe(3);
@@ -61,7 +63,7 @@ describe("ring and cluster", () => {
     await running.call("node.add", {});
     const progress = page.getByRole("region", { name: "Progress of the join" });
     await progress.getByText("Keys that have arrived 1 of 1").waitFor();
-    await progress.getByText("Old copies cleaned up 0 of 1").waitFor();
+    await progress.getByText("Old replicas cleaned up 0 of 1").waitFor();
     await page.getByText("Load on each node").click();
     await page.getByRole("row", { name: "node-4 1 1 0 0" }).waitFor();
     await page.getByText("Keys that move").click();

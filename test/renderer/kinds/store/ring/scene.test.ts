@@ -1,6 +1,7 @@
+import { createHash } from "node:crypto";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { distance } from "../../../../../renderer/cluster/geometry.ts";
+import { distance, type Point } from "../../../../../renderer/cluster/geometry.ts";
 import { walk } from "../../../../../shared/kinds/store/ring/arcs.ts";
 import { keysToCount } from "../../../../../renderer/kinds/store/ring/preview.ts";
 import { sceneOf } from "../../../../../renderer/kinds/store/ring/scene.ts";
@@ -12,7 +13,7 @@ import {
   middleOf,
 } from "../../../../../renderer/kinds/store/ring/captions.ts";
 import { asKey, asNodeId } from "../../../../../shared/ids.ts";
-import { Ring } from "../../../../../shared/kinds/store/ring/ring.ts";
+import { Ring, type RingPoint, ringSize } from "../../../../../shared/kinds/store/ring/ring.ts";
 
 const small = { width: 340, height: 250, em: 13 };
 const large = { width: 720, height: 680, em: 13 };
@@ -103,9 +104,9 @@ describe("the picture of the ring", () => {
     fc.assert(property);
   });
 
-  it("gives each node its true share of the circle, however close the places lie", () => {
-    const property = fc.property(anyRing, fc.boolean(), (ring, isLarge) => {
-      const { lens, ring: track } = sceneOf(walking(ring, "cart", 3), isLarge ? large : small, isLarge);
+  it("gives each node its true share of the large circle, however close the places lie", () => {
+    const property = fc.property(anyRing, (ring) => {
+      const { lens, ring: track } = sceneOf(walking(ring, "cart", 3), large, true);
       for (const node of ring.nodes) {
         const own = track.bands.filter((band) => band.node === node);
         const drawn = own.reduce((sum, { from, to }) => sum + to - from, 0);
@@ -128,19 +129,21 @@ describe("the picture of the ring", () => {
     const { discs } = scene.lens ?? scene.ring;
     expect(discs.filter(({ isDown }) => isDown)).toMatchObject([{ node: holder, look: "stand-in" }]);
     expect(scene.notes.map(({ text }) => text)).toContain("killed");
-    expect(captionOf(subject, true)).toBe(`${holder} (killed) holds a hint for node-2`);
+    expect(captionOf(subject)).toBe(`${holder} (killed) holds a hint for node-2`);
   });
 
   it("is magnified only when the places do not fit on the ring", () => {
-    expect(sceneOf(walking(numbered(5, 3), "cart", 3), small, false).lens).toBeNull();
     expect(sceneOf(walking(numbered(5, 8), "cart", 3), large, true).lens).toBeNull();
-    expect(sceneOf(walking(numbered(5, 150), "cart", 3), small, false).lens).not.toBeNull();
+    expect(sceneOf(walking(numbered(5, 150), "cart", 3), large, true).lens).not.toBeNull();
   });
 
   it("explains the block and the dots, where it has them", () => {
     const subject = { ...walking(numbered(5, 150), "cart", 3), dots: [1, 2] };
     const scene = sceneOf(subject, large, true);
-    expect(legendOf(subject, scene)).toEqual(["Top block: magnified above", "Grey dots: other keys"]);
+    expect(legendOf(subject, scene)).toEqual([
+      "Outer arc: the black block, magnified",
+      "Grey dots: other keys",
+    ]);
     expect(legendOf({ ...subject, hasSampleDots: true }, scene)).toContain("Grey dots: sample keys");
     expect(legendOf(subject, { ...scene, lens: null, dots: [] })).toEqual([]);
   });
@@ -150,26 +153,26 @@ describe("the picture of the ring", () => {
       ...walking(numbered(5, 150), "cart", 3, ["node-3"]),
       down: new Map([["node-2", "killed"]]),
     };
-    const { lens, notes } = sceneOf(subject, small, false);
-    expect(lens!.discs.map(({ node, look }) => `${node} ${look}`)).toEqual([
+    const { ring, notes } = sceneOf(subject, small, false);
+    expect(ring.discs.map(({ node, look }) => `${node} ${look}`)).toEqual([
       "node-2 down",
       "node-5 full",
       "node-1 full",
       "node-3 stand-in",
     ]);
-    expect(notes.map(({ text }) => text)).toEqual(["cart", "killed", "hint"]);
-    expect(captionOf(subject, true)).toBe("node-3 holds a hint for node-2");
+    expect(notes.map(({ text }) => text)).toEqual(["cart", "killed", "hint for 2"]);
+    expect(captionOf(subject)).toBe("node-3 holds a hint for node-2");
   });
 
-  it("says in the small lens whose arc a joining node has taken", () => {
-    const { notes } = sceneOf(changing(numbered(6, 150), "join", "node-6"), small, false);
+  it("says in the lens whose arc a joining node has taken", () => {
+    const { notes } = sceneOf(changing(numbered(6, 150), "join", "node-6"), large, true);
     expect(notes.map(({ text }) => text)).toEqual(["new", "was node-2’s"]);
   });
 
   it("tells the keys with a new first owner from those that get a copy", () => {
     const subject = changing(numbered(6, 150), "join", "node-6", 3, []);
     expect(headlineOf(subject)[1]).toMatch(
-      /^It becomes the first owner of 13 % of all possible keys, and gets a copy of 4\d %\.$/,
+      /^It becomes the first owner of 13 % of all possible keys, and gets a replica of 4\d %\.$/,
     );
     expect(middleOf(subject, false)[0]!.text).toBe("new first owner:");
   });
@@ -187,6 +190,51 @@ describe("the picture of the ring", () => {
   });
 });
 
+describe("the small ring", () => {
+  it("shows the key's hash, and the virtual nodes from there to its last replica in their order", () => {
+    const size = fc.constantFrom(small, { width: 300, height: 160, em: 13 });
+    const key = fc.string({ minLength: 1, maxLength: 60 });
+    const property = fc.property(
+      anyRing,
+      key,
+      fc.integer({ min: 1, max: 9 }),
+      size,
+      (ring, name, n, room) => {
+        const subject = walking(ring, name, n);
+        const { ring: track, notes } = sceneOf(subject, room, false);
+        const digest = createHash("sha256").update(name).digest();
+        const distanceOf = ({ position }: RingPoint) =>
+          (position - digest.readUInt32BE() + ringSize) % ringSize;
+        const clockwise = ring.points
+          .toSorted((a, b) => distanceOf(a) - distanceOf(b))
+          .map(({ node }) => node);
+        const replicas = ring.owners(asKey(name), n);
+        const walked = clockwise.slice(0, clockwise.indexOf(replicas.at(-1)!) + 1);
+        const turnOf = ({ x, y }: Point) => (Math.atan2(x, -y) / (2 * Math.PI) - track.walk!.from + 2) % 1;
+        const seen = track.discs.toSorted((a, b) => turnOf(a) - turnOf(b));
+        expect(seen.map(({ node, look }) => `${node} ${look}`)).toEqual(
+          walked.map((node, index) => `${node} ${walked.indexOf(node) === index ? "full" : "passed"}`),
+        );
+        expect(notes.map(({ tone }) => tone)).toContain("key");
+        const middle = middleOf(subject, false)
+          .map(({ text }) => text)
+          .join(" ");
+        const numbers = replicas.map((node) => node.slice("node-".length)).join(", ");
+        expect(middle).toContain(`= ${digest.toString("hex", 0, 2)}…`);
+        expect(middle).toContain(replicas.length > 7 ? `${replicas.length} replicas` : `: ${numbers}`);
+      },
+    );
+    fc.assert(property);
+  });
+
+  it("is plain without a key, and says what will appear", () => {
+    const subject = subjectOf(numbered(5, 150), { kind: "nodes" });
+    expect(sceneOf(subject, small, false)).toMatchObject({ ring: { bands: [], discs: [] }, lens: null });
+    expect(captionOf(subject)).toBe("Write a key to see its replicas here");
+    expect(captionOf(walking(subject.ring, "cart", 3))).toBe("The next 3 distinct nodes clockwise");
+  });
+});
+
 it("pairs each holder of a hint with its owner", () => {
   const plain = walking(numbered(5, 8), "lunch", 3);
   const hints = [
@@ -194,6 +242,6 @@ it("pairs each holder of a hint with its owner", () => {
     { holder: "node-4", target: "node-1" },
   ];
   const subject = { ...plain, topic: { ...plain.topic, hints } };
-  expect(captionOf(subject, true)).toBe("Hints: on 1 for 5, on 4 for 1");
+  expect(captionOf(subject)).toBe("Fallback nodes 1, 4 hold hints");
   expect(headlineOf(subject)[1]).toBe("node-1 holds a hint for node-5; node-4 holds a hint for node-1.");
 });

@@ -96,7 +96,7 @@ describe("a leave", () => {
     ]);
     restart(watched);
     expect([phaseAtA(watched, D), ringOf(watched, 0)]).toEqual(["serving", null]);
-    expect(ringOf(watched)).toMatch(/^The leave of D was given up/);
+    expect(ringOf(watched)).toMatch(/^The leave of D was abandoned/);
   });
 });
 
@@ -127,7 +127,7 @@ describe("a join whose node is killed", () => {
     lab.act({ name: "end-rule", value: "lose" });
     lab.until(() => phaseAtA(watched, E) === "left", 120_000);
     lab.run(500);
-    expect(ringOf(watched)).toBe("The join of E was given up: The join was given up");
+    expect(ringOf(watched)).toBe("The join of E was abandoned: The join was abandoned");
     restart(watched, E);
     expect(phaseAtA(watched, E)).toBe("serving");
     expect(ringOf(watched)).toMatch(/^E joins, and takes arcs from all others: /);

@@ -33,7 +33,7 @@ describe("the page and the slide", () => {
     const { size } = watched.onDisk(asNodeId("E"));
     for (const text of ["E added", "Handover"].flatMap((title) => exported(watched.eventLog, title).texts)) {
       expect(text).toContain("E joins, and takes arcs from all others");
-      expect(text).toContain(`${size} of ${size} keys have arrived ${size} old copies left`);
+      expect(text).toContain(`${size} of ${size} keys have arrived ${size} old replicas left`);
     }
   });
 

@@ -1,0 +1,74 @@
+/**
+ * The small ring: a plain circle with the key's walk spread out on it. The order is true, but the distances are not.
+ * Without a key, it shows only the arcs that move, or those of the selected node. These are to scale.
+ */
+import type { Size } from "../../../base/ui/use-size.ts";
+import { turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
+import type { KeyTopic, RingSubject } from "./subject.ts";
+import {
+  changeNotes,
+  coarseBands,
+  discRadii,
+  drawnSteps,
+  type NodeDisc,
+  placeLook,
+  pointAt,
+  stepLook,
+  type Track,
+  type Tracks,
+  walkNotes,
+  walkOver,
+  walkPitch,
+} from "./track.ts";
+
+/** In turns. The key lies at the upper left, where its name has room. */
+const keyTurn = -0.16;
+const walkMin = 0.4;
+const walkMax = 0.93;
+
+export function schematicRing(subject: RingSubject, { width, height }: Size, unit: number): Tracks {
+  const { topic, ring } = subject;
+  const radius = Math.max(unit * 2, Math.min(height / 2 - unit * 1.3, width / 2 - unit * 5));
+  const plain: Track = { radius, thickness: unit * 0.7, bands: [], discs: [], walk: null, notes: [] };
+  const frame = { centre: { x: width / 2, y: height / 2 }, lens: null, isSchematic: true };
+  if (topic.kind === "key")
+    return { ...frame, ring: { ...plain, ...walkOn(subject, topic, radius, unit) }, turned: 0 };
+  const own = topic.kind === "change" && ring.points.find(({ node }) => node === topic.change.node);
+  const turned = own ? keyTurn - turnOf(own.position) : 0;
+  const bands = coarseBands(subject, radius, unit, turned).filter(({ isHighlighted }) => isHighlighted);
+  if (!own) return { ...frame, ring: { ...plain, bands }, turned };
+  const { node } = own;
+  const discs = [{ ...pointAt(radius, keyTurn), radius: unit, node, look: placeLook(node, subject) }];
+  const notes = changeNotes(topic, { radius, discs }, [], unit);
+  return { ...frame, ring: { ...plain, bands, discs, notes }, turned };
+}
+
+function walkOn(
+  { down }: RingSubject,
+  topic: KeyTopic,
+  radius: number,
+  unit: number,
+): Pick<Track, "discs" | "walk" | "notes"> {
+  const round = 2 * Math.PI * radius;
+  const steps = drawnSteps(topic);
+  const radii = discRadii(steps, unit, round * walkMax);
+  const needed = radii.reduce((sum, each) => sum + each * walkPitch, unit) / round;
+  const stretch = Math.max(1, Math.min(walkMin / needed, 1.6), Math.min(0.7 / needed, 1.3));
+  let edge = keyTurn + (unit * 0.7 * stretch) / round;
+  const turns = radii.map((each) => {
+    const length = (each * walkPitch * stretch) / round;
+    edge += length;
+    return edge - length / 2;
+  });
+  const discs = steps.map((step, index): NodeDisc => ({
+    ...pointAt(radius, turns[index]!),
+    radius: radii[index]!,
+    node: step.node,
+    look: stepLook(step, down),
+    isDown: down.has(step.node),
+  }));
+  const skipped = discs.find(({ look }) => look === "passed");
+  const notes = walkNotes(topic, { radius, discs }, keyTurn, down, unit);
+  if (skipped !== undefined) notes.push({ text: "skipped", tone: "plain", beside: skipped });
+  return { discs, walk: walkOver(steps, keyTurn, turns), notes };
+}
