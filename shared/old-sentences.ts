@@ -54,3 +54,6 @@ export const isOldUnnamedRequest = (request: string): boolean => request === "a 
 
 /** The `headline` of the event "misbehaved" about a crash. */
 export const oldCrashHeadline = (text: string): string => text.split(/(?<=\.) /u)[0]!;
+
+/** The words of a "step" without `namedRequests`. The nodes and keys of its requests are among them. */
+export const oldWordsOf = (words: string): string[] => words.split(/[,:]?\s+/);

@@ -484,8 +484,8 @@ export const labEvents = {
   "hand-pass": { ms: number },
   /** The nodes' time stands again, after `ms`. `until` is "message", "request", "limit" or "cancel". */
   "hand-passed": { ms: number, until: oneOf("message", "request", "limit", "cancel") },
-  /** A step of a scenario begins. `show` is what its file wants the window to show. */
-  step: { number, of: number, words: text, show: optional(json) },
+  /** A step of a scenario begins. `namedRequests` has the node and the key, function or kind of each request that `words` names. `show` is what its file wants the window to show. */
+  step: { number, of: number, words: text, namedRequests: optional(texts), show: optional(json) },
   /** The node was told to compare its keys with those of another. */
   compare: { node: text, with: text },
   /** The lab has sent a request by hand. It is recorded only if the node is paused, or the cluster is joined. */

@@ -18,6 +18,15 @@ export function describeStep({ do: actions, repeat }: Step): string {
   return repeat === undefined || repeat.times === 1 ? all : `${repeat.times} times: ${all}`;
 }
 
+/** The requests that the description of a step names, each as its node and its key, function or kind: "A cart". */
+export const requestsOfStep = ({ do: actions }: Step): string[] =>
+  actions.slice(0, actsMax).flatMap((action) => {
+    if (isFault(action) || isHandAction(action)) return [];
+    const { node, key, name } = action.value as { node?: unknown; key?: unknown; name?: unknown };
+    const subject = action.name === "call" ? action.value.request.kind : (key ?? name ?? action.name);
+    return typeof node === "string" && typeof subject === "string" ? `${node} ${subject}` : [];
+  });
+
 /** Describes one action: "put "v" under k at A". */
 export function describeAction(action: Action): string {
   if (isFault(action)) return describeFault(action);

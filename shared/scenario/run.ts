@@ -87,7 +87,8 @@ export class ScenarioRun {
       isOpen,
       goesOn: scenario.unstaged !== undefined,
       gapMs: this.#gapMs,
-      began: ({ step, ...progress }) => emit({ kind: "step", number: step, ...progress }),
+      began: ({ step, ...progress }, namedRequests) =>
+        emit({ kind: "step", number: step, ...progress, namedRequests }),
       ended: (number, answer) => isOpen && emit({ kind: "played", number, answer }),
       failed: (why) => this.#end(why),
     });

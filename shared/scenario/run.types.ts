@@ -64,6 +64,8 @@ export type StepBegun = {
   readonly number: number;
   readonly of: number;
   readonly words: string;
+  /** The requests that `words` names, each as its node and its key, function or kind. */
+  readonly namedRequests: readonly string[];
   /** The panel that a window shows beside the timeline from this step on. */
   readonly show?: Show;
 };

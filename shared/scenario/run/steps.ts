@@ -5,7 +5,7 @@ import { plural } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import type { CallAnswer } from "../run.types.ts";
 import type { Action, Show, Step } from "../schema.ts";
-import { describeAction, describeCondition, describeStep } from "../describe.ts";
+import { describeAction, describeCondition, describeStep, requestsOfStep } from "../describe.ts";
 import { formatDuration } from "../../text/settings/phrases.ts";
 import type { Acts } from "./acts.ts";
 import type { ClusterWatch } from "./cluster.ts";
@@ -36,7 +36,8 @@ export interface StepsOptions {
   readonly acts: Acts;
   readonly cluster: ClusterWatch;
   readonly timers: Timers;
-  began(progress: Progress): void;
+  /** `namedRequests`: see `StepBegun`. */
+  began(progress: Progress, namedRequests: readonly string[]): void;
   /** `answer` is that of the step's last action, if that is a request. */
   ended(number: number, answer: CallAnswer | undefined): void;
   /** The scenario cannot continue. `why` is one sentence. */
@@ -170,7 +171,7 @@ export class Steps {
       words: describeStep(step),
       ...(show !== undefined && { show }),
     };
-    this.#options.began(this.#progress);
+    this.#options.began(this.#progress, requestsOfStep(step));
     this.#doneAt = null;
     if (step.background === true) this.#letNext();
     this.#play(step, this.#index, 1);

@@ -56,6 +56,7 @@ const incidental = new Set([
   "token",
   "of",
   "clockStore",
+  "namedRequests",
   "outcomes",
   "queuedMs",
   "definite",

@@ -5,6 +5,7 @@
  * they come faster than anybody clicks. A request that a step of the scenario names is never folded.
  */
 import type { TimeMs } from "../../ids.ts";
+import { oldWordsOf } from "../../old-sentences.ts";
 import { withCommas, counted } from "../../text/phrases.ts";
 import { text } from "../../events/detail.ts";
 import type { RecordedEvent } from "../../events/event.ts";
@@ -60,6 +61,9 @@ export class Loads {
   /** The keys that the demonstration has yet to write. */
   readonly #announced: Cell<readonly string[]>;
   readonly #isScenario: Cell<boolean>;
+  /** The requests that the current step names, and that have not arrived yet. */
+  readonly #ofStep: Cell<readonly string[]>;
+  /** Stands for `#ofStep` in a recording whose steps do not list their requests. */
   readonly #stepWords: Cell<readonly string[]>;
   /** The calls by hand that have not arrived yet, each as its node and its type. */
   readonly #called: Cell<readonly string[]>;
@@ -81,6 +85,7 @@ export class Loads {
     this.#isRunning = journal.cell(false);
     this.#announced = journal.cell<readonly string[]>([]);
     this.#isScenario = journal.cell(false);
+    this.#ofStep = journal.cell<readonly string[]>([]);
     this.#stepWords = journal.cell<readonly string[]>([]);
     this.#called = journal.cell<readonly string[]>([]);
     this.#burst = journal.cell<readonly RecordedEvent[]>([]);
@@ -90,7 +95,8 @@ export class Loads {
     const { name, detail } = typed(act);
     if (name === "step") {
       this.#isScenario.value = true;
-      this.#stepWords.value = detail.words?.split(/[,:]?\s+/) ?? [];
+      this.#ofStep.value = detail.namedRequests ?? [];
+      this.#stepWords.value = detail.namedRequests === undefined ? oldWordsOf(detail.words ?? "") : [];
     } else if (name === "call")
       this.#called.value = [
         ...this.#called.value.slice(-burst.requests),
@@ -151,8 +157,10 @@ export class Loads {
   #isByHand(asked: RecordedEvent): boolean {
     const type = fieldOf(asked, "type");
     if (type !== undefined && consume(this.#called, `${nodeAsked(asked)} ${type}`)) return true;
+    const subject = keyAsked(asked) ?? type ?? fieldOf(asked, "f");
+    if (subject !== undefined && consume(this.#ofStep, `${nodeAsked(asked)} ${subject}`)) return true;
     if (!this.#stepWords.value.includes(nodeAsked(asked))) return false;
-    return consume(this.#stepWords, keyAsked(asked) ?? type ?? this.#kind.title(asked).split(" ")[0]!);
+    return consume(this.#stepWords, keyAsked(asked) ?? type ?? oldWordsOf(this.#kind.title(asked))[0]!);
   }
 
   #begin(source: "marked" | "unmarked" | "demonstration", event: RecordedEvent, title?: string): string {
