@@ -60,10 +60,14 @@ export function PerspectiveBar({ node }: Pick<Props, "node">) {
 
 function Status({ node, model }: Props) {
   const hasBeliefs = useLab(hasGossip);
+  const hasEnded = useLab(({ cursor, mode }) => cursor === null && mode.kind === "recorded");
   const status = model.nodes.get(node)?.status;
   // An imported log says nothing about its processes.
   if (status === undefined) return model.cluster !== null && <b>It has not joined the cluster yet.</b>;
   if (status === "removed") return <b>It was removed from the cluster.</b>;
+  // A recording ends with the stop of all its nodes.
+  if (status === "stopped" && hasEnded)
+    return hasBeliefs && <b>The recording has ended. Move the time cursor back to see its beliefs.</b>;
   if (status === "paused") return <b>It is paused, so it learns nothing new.</b>;
   if (status === "unreachable") return <b>The lab cannot reach it, so this may be outdated.</b>;
   return (

@@ -69,6 +69,8 @@ export function ranked(offers: readonly Offer[], typed: string): readonly Offer[
 function fitOf({ command, title }: Offer, wanted: readonly string[]): number {
   const inTitle = title.toLowerCase();
   const besides = `${command.keywords ?? ""} ${command.group}`.toLowerCase();
+  // The last word of "As seen by B" also occurs in "As seen by A".
+  if (wanted.join(" ") === inTitle) return 2;
   let score = 1;
   for (const word of wanted) {
     if (inTitle.startsWith(word)) score *= 1;

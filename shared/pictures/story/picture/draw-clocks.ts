@@ -1,5 +1,6 @@
 /** Draws the vector clock of every mark. One that finds no room is left to the mark's tooltip. */
 import { shownClock, showsOwnCounters } from "../numbering.ts";
+import { dimming } from "./dimming.ts";
 import { radiusOf } from "./draw-marks.ts";
 import { beside, either } from "./labels.ts";
 import { priorities } from "./priorities.ts";
@@ -10,7 +11,7 @@ export function drawClocks(sheet: Sheet): void {
   // There is one numbering at a time.
   if (story.clocks !== "events" || showsOwnCounters(story, focus.selected)) return;
   const font = { ...sheet.font(0.88), isMono: true };
-  for (const mark of story.marks) {
+  for (const mark of dimming(sheet, story.marks, (each) => each)) {
     const centre = sheet.pointOf(mark);
     // The label of a selected mark has its clock.
     if (centre === null || !sheet.sees(mark.x) || focus.selected.includes(mark)) continue;

@@ -8,6 +8,8 @@ import { labStore } from "../../../../renderer/base/store.ts";
 import { storageOfNode } from "../../../../renderer/actions/disk-commands.ts";
 import { noteCommands } from "../../../../renderer/timeline/notes.ts";
 import { requestCommands } from "../../../../renderer/data/requests.ts";
+import { perspectiveCommand } from "../../../../renderer/actions/perspective.ts";
+import { asNodeId } from "../../../../shared/ids.ts";
 
 const nodes = ["node-1", "node-2", "node-12"].flatMap((node) => [
   ...faultsOfNode(node),
@@ -72,6 +74,11 @@ describe("what the palette offers first", () => {
   ])("does not take the harm of %s from its title", (id, title, listed) => {
     const reworded = offerOf({ ...commands.find((each) => each.id === id)!, title }, state);
     expect(ranked([reworded], "down").map(({ command }) => command.id)).toEqual(listed);
+  });
+
+  it("is the perspective of the named node, also if its name is one letter", () => {
+    const both = ["A", "B"].map((node) => offerOf(perspectiveCommand(asNodeId(node)), labStore.getState()));
+    expect(ranked(both, "As seen by B")[0]!.title).toBe("As seen by B");
   });
 
   it("is each command for its own title", () => {
