@@ -45,17 +45,24 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
   if (explanation === null && followUp === null && !canExport && table === null) return null;
   return (
     <div className={styles["details"]} data-details>
-      {table !== null && <ImpactView table={table} />}
-      {row.impact !== undefined && (
-        <ConditionsNote from={row.impact.span.from} to={row.impact.span.to ?? Infinity} />
+      {explanation?.stages && (
+        <>
+          <h3>
+            <WholeNames text={explanation.question} />
+          </h3>
+          <Stages stages={explanation.stages} />
+        </>
       )}
-      {explanation?.stages && <Stages stages={explanation.stages} />}
       {explanation !== null && explanation.stages === undefined && (
         <p>
           <WholeNames text={explanation.answer} />
         </p>
       )}
       {explanation?.comparison && <ComparisonView comparison={explanation.comparison} />}
+      {table !== null && <ImpactView table={table} />}
+      {row.impact !== undefined && (
+        <ConditionsNote from={row.impact.span.from} to={row.impact.span.to ?? Infinity} />
+      )}
       {RequestFacts && event && <RequestFacts eventLog={eventLog} event={event} />}
       {explanation?.list !== undefined && (
         <Button onClick={() => showSteps(explanation)}>List the steps</Button>

@@ -92,6 +92,10 @@ export const is = (event: Pick<RecordedEvent, "id">, pattern: Pattern): Claim =>
   ...pattern,
 });
 
+/** Words that only repeat the fields of an event. */
+export const reporting = (words: string, event: RecordedEvent): Sentence =>
+  claiming(words, is(event, { node: event.node, name: event.name }));
+
 export const inOrder = (...events: readonly Pick<RecordedEvent, "id">[]): Claim => ({
   kind: "order",
   events: events.map(({ id }) => id),

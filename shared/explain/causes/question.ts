@@ -38,8 +38,8 @@ export interface Question<Answer extends Draft | Explanation = Explanation> {
 
 /** What a kind of node adds to the account of a restart. */
 export interface RestartParts {
-  /** The data that the node has restored. */
-  readonly restored: readonly Sentence[];
+  /** What the keys that its start counts are called. */
+  readonly keyNoun?: string;
   /** What follows from the state of its clock. */
   readonly clock: readonly Sentence[];
   /** Those after the log and the clock, and the events that they speak of. */

@@ -10,8 +10,8 @@ import type { Compared } from "../../trace/decisions/decision.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { exitOf } from "../../trace/faults/processes.ts";
 import { type Restart, restartOf, type UnfinishedStart } from "../../trace/faults/restarts.ts";
-import { claiming, remark, type Sentence } from "../claims/sentence.ts";
-import { type Draft, type DraftStage, type Inquiry, is } from "../explanation.ts";
+import { remark, type Sentence } from "../claims/sentence.ts";
+import { type Draft, type DraftStage, type Inquiry, reporting } from "../explanation.ts";
 import { diskFaultAt, eventOf } from "./acts.ts";
 import type { Question, RestartParts } from "./question.ts";
 
@@ -24,10 +24,6 @@ export function restartQuestions(inquiry: Inquiry, event: RecordedEvent): Questi
     restart.start ? explainRestart(inquiry, restart) : explainUnfinished(inquiry, restart);
   return [{ kind: "recovery", event, explain }];
 }
-
-/** The claim that an event is the recorded one, for words that only repeat its fields. */
-export const reporting = (words: string, event: RecordedEvent): Sentence =>
-  claiming(words, is(event, { node: event.node, name: event.name }));
 
 function causesOf(eventLog: EventLog, { ended, harms, order }: Restart | UnfinishedStart): RecordedEvent[] {
   return [(ended && eventOf(eventLog, ended.event)) ?? [], harms, order ?? []].flat();
@@ -56,8 +52,15 @@ function explainUnfinished(inquiry: Inquiry, attempt: UnfinishedStart): Draft {
 
 function explainRestart(inquiry: Inquiry, restart: Restart): Draft {
   const { eventLog } = inquiry;
-  const own = explainerOf(eventLog).explainRestart?.(inquiry, restart) ?? plainParts(restart);
-  const [disk, clock] = [diskStage(restart, own.restored), clockStage(eventLog, restart)];
+  const own: RestartParts = explainerOf(eventLog).explainRestart?.(inquiry, restart) ?? {
+    clock: [],
+    stages: [],
+    events: [],
+  };
+  const [disk, clock] = [
+    diskStage(restart, describeRestored(restart, own.keyNoun)),
+    clockStage(eventLog, restart),
+  ];
   const events = [...causesOf(eventLog, restart), restart.start, ...own.events];
   return {
     question: `How did ${restart.node} recover?`,
@@ -67,21 +70,12 @@ function explainRestart(inquiry: Inquiry, restart: Restart): Draft {
   };
 }
 
-/** "1 key was restored." */
-export const describeRestored = (count: number, noun: string): string =>
-  count === 0
-    ? `No ${noun} was restored.`
-    : `${counted(count, noun)} ${count === 1 ? "was" : "were"} restored.`;
-
-/** An algorithm has a state, and no keys. */
-function plainParts({ start }: Restart): RestartParts {
-  const { keys = 0 } = detailOf(start, "start");
-  return {
-    restored: keys > 0 ? [reporting(describeRestored(keys, "key"), start)] : [],
-    clock: [],
-    stages: [],
-    events: [],
-  };
+/** An algorithm has a state and no keys, so only a kind with a noun for them says that it has none. */
+function describeRestored({ start }: Restart, keyNoun: string | undefined): Sentence[] {
+  const { keys } = detailOf(start, "start");
+  if (keys === undefined || (keys === 0 && keyNoun === undefined)) return [];
+  const count = keys === 0 ? `No ${keyNoun}` : counted(keys, keyNoun ?? "key");
+  return [reporting(`${count} ${keys > 1 ? "were" : "was"} restored.`, start)];
 }
 
 /** What a wipe or an old copy has replaced does not matter any more. */

@@ -8,6 +8,7 @@ import { EventLog } from "../../../shared/trace/event-log.ts";
 import type { PieceStart } from "../../../shared/trace/state/keyframes.ts";
 import { modelAt } from "../../../shared/trace/state/model.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
+import { accountOf, readNodeFiles } from "./node-files.ts";
 import { aliveAt, eventually, isRunning, RunningLab } from "./running-lab.ts";
 import { sharedSetup } from "../../shared-setup.ts";
 
@@ -112,7 +113,11 @@ describe("a cluster of three real nodes", () => {
 
   it("kill is SIGKILL; nothing the node had written is lost; undo restarts it with its clock", async () => {
     const before = await lab.node("node-2");
+    await lab.call("data.put", { node: "node-2", key: "replayed", value: "1", w: 3 });
+    const keys = await fetch(`http://${before.address}/api/v1/tables/kv/keys?limit=1000`);
+    const { rows } = (await keys.json()) as { rows: unknown[] };
     await lab.call("node.kill", { node: "node-2" });
+    const { log, clock } = readNodeFiles(before.dataDir);
     expect(isRunning(before.pid!)).toBe(false);
     expect(await lab.node("node-2")).toMatchObject({ status: "killed", pid: null, error: null });
     const events = await lab.recorded();
@@ -135,6 +140,22 @@ describe("a cluster of three real nodes", () => {
     expect(after.life).toBeGreaterThan(before.life!);
     expect((await startOf("node-2")).detail).toMatchObject({ clock: "restored" });
     await lab.untilAlive(three);
+    await eventually(async () => {
+      const { detail } = (await lab.recorded()).find(
+        ({ name, life }) => name === "recovered" && life === after.life,
+      )!;
+      expect([detail!["replay"], detail!["loadedClock"]]).toEqual([{ log: "sqlite", ...log }, clock]);
+      const [replay, restored, rejoin] = (await accountOf(lab, "node-2 restarted")).stages!;
+      expect(replay!.text).toMatch(
+        new RegExp(`^${log.transactions} transactions in .*, no damage. ${rows.length} keys? w`),
+      );
+      const [, loaded, first] = restored!.table!.rows.map(({ cells }) =>
+        cells.map(({ text }) => Number(text)),
+      );
+      expect(loaded).toEqual(three.map((node) => clock[node]));
+      expect(first).toEqual(three.map((node) => clock[node]! + Number(node === "node-2")));
+      expect(rejoin!.title).toBe("Rejoined the cluster");
+    });
     await expectNoGaps();
   });
 

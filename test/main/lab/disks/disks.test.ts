@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { CommandResults } from "../../../../shared/contract/contract.ts";
 import type { RecordView } from "../../../../shared/contract/storage.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
+import { accountOf } from "../node-files.ts";
 import { eventually, isRunning, RunningLab } from "../running-lab.ts";
 
 const three = ["node-1", "node-2", "node-3"];
@@ -105,6 +106,12 @@ describe("a cluster whose disks are broken on purpose", () => {
         ),
       ).toBe(true),
     );
+    const { after: intact, before: next } = log.damage[0]!;
+    expect(next).toBe(intact + 2);
+    const [replay, , , catchUp] = (await accountOf(lab, "node-3 restarted")).stages!;
+    expect(replay!.title).toBe("Replayed a damaged log");
+    expect(replay!.text).toContain(`Transaction ${intact + 1} could not be read. Recovery mode rebuild`);
+    expect(catchUp).toMatchObject({ title: "Caught up", text: expect.stringContaining("A resync from") });
     expect(await get("broken", "node-3")).toEqual(["sound"]);
     const after = await lab.call("node.storage", { node: "node-3" });
     expect(after.log.damage).toEqual([]);
@@ -125,6 +132,9 @@ describe("a cluster whose disks are broken on purpose", () => {
     const failed = await lab.node("node-3");
     expect(failed).toMatchObject({ status: "failed", storage: { recovery: "strict" } });
     expect(failed.error).toMatch(/transaction/);
+    expect((await accountOf(lab, "node-3 restarted")).answer).toBe(
+      "The new process of node-3 ended with an error before it was ready. The lab had damaged its files.",
+    );
     expect((await lab.call("undo", {})).undone).toMatch(/^Put .* of node-3 right$/);
     expect(await recordsOf("node-3")).toEqual(before);
     await lab.call("node.restart", { node: "node-3" });

@@ -87,7 +87,7 @@ it("a kill says who suspected the node and who declared it dead", async () => {
     events.find(({ detail }) => detail?.["about"] === node && detail["status"] === status)!;
   expect(timeless(told(events, "killed").answer)).toMatch(
     new RegExp(
-      `^${first("suspect").node} suspected node-2 T after the kill; node-. followed. ${first("dead").node} declared it dead T after the kill; node-. followed.$`,
+      `^node-2 was suspected by ${first("suspect").node} .T after the kill., and then by node-.. It was declared dead by ${first("dead").node} .T after the kill., and then by node-..$`,
     ),
   );
   const kill = events.find(({ name }) => name === "kill")!;

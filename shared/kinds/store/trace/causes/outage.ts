@@ -5,9 +5,8 @@ import { detailOf, isLab } from "../../../../events/typed.ts";
 import { eventOf } from "../../../../explain/causes/acts.ts";
 import { nodeList } from "../../../../explain/causes/cause.ts";
 import type { Question } from "../../../../explain/causes/question.ts";
-import { reporting } from "../../../../explain/causes/restart.ts";
 import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
-import { type Draft, type DraftStage, type Inquiry, is } from "../../../../explain/explanation.ts";
+import { type Draft, type DraftStage, type Inquiry, is, reporting } from "../../../../explain/explanation.ts";
 import type { NodeId } from "../../../../ids.ts";
 import { duration } from "../../../../text/time.ts";
 import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
@@ -77,9 +76,10 @@ function explainOutage(inquiry: Inquiry, end: RecordedEvent, what: string, detec
     did: string,
   ): Sentence[] => {
     if (first === undefined) return [];
-    const followed = others.length > 0 ? `; ${names(others)} followed` : "";
+    const when = after(eventLog, end, first, what);
+    const followed = others.length > 0 ? `, and then by ${names(others)}` : "";
     return [
-      believing(`${first.node} ${did}${after(eventLog, end, first, what)}${followed}.`, node, status, [
+      believing(`${did} by ${first.node}${when && ` (${when.trim()})`}${followed}.`, node, status, [
         first,
         ...others,
       ]),
@@ -91,8 +91,8 @@ function explainOutage(inquiry: Inquiry, end: RecordedEvent, what: string, detec
     question: `Who noticed that ${node} was down?`,
     answer: [
       ...describeBeliefs(node, doubting, peers.length, ` before ${what}`),
-      ...describe(suspicions, "suspect", `suspected ${node}`),
-      ...describe(deaths, "dead", "declared it dead"),
+      ...describe(suspicions, "suspect", `${node} was suspected`),
+      ...describe(deaths, "dead", "It was declared dead"),
       ...(deaths.length > 0 || doubting.some(({ status }) => status !== "suspect")
         ? []
         : describeUndeclared(inquiry, end, what, detection, suspicions.length + doubting.length > 0)),

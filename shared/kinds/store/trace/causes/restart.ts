@@ -3,9 +3,8 @@ import type { RecordedEvent } from "../../../../events/event.ts";
 import { detailOf, isLocal } from "../../../../events/typed.ts";
 import { nodeList } from "../../../../explain/causes/cause.ts";
 import type { RestartParts } from "../../../../explain/causes/question.ts";
-import { describeRestored, reporting } from "../../../../explain/causes/restart.ts";
 import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
-import { type DraftStage, inOrder, type Inquiry } from "../../../../explain/explanation.ts";
+import { type DraftStage, inOrder, type Inquiry, reporting } from "../../../../explain/explanation.ts";
 import { listed } from "../../../../text/listed.ts";
 import { counted, truncated } from "../../../../text/phrases.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
@@ -24,15 +23,11 @@ const stepsMax = 5;
 export function explainStoreRestart(inquiry: Inquiry, restart: Restart): RestartParts {
   const [{ eventLog }, { start, until }] = [inquiry, restart];
   const groups = raftCatchUpOf(eventLog, restart);
-  const { keys } = detailOf(start, "start");
   const renaming = eventsSince(eventLog, start, until).find(
     (event) => isLocal(event, "start-decision") && detailOf(event, "start-decision").needsNewName === true,
   );
   const parts = {
-    restored:
-      keys === undefined
-        ? []
-        : [reporting(describeRestored(keys, groups.length > 0 ? "eventual key" : "key"), start)],
+    keyNoun: keyNounOf(groups),
     clock: renaming
       ? [
           reporting(
@@ -59,6 +54,8 @@ export function explainStoreRestart(inquiry: Inquiry, restart: Restart): Restart
   };
 }
 
+const keyNounOf = (groups: readonly GroupCatchUp[]): string => (groups.length > 0 ? "eventual key" : "key");
+
 const deliveriesIn = ({ missed }: CatchUp): Delivery[] =>
   missed.flatMap(({ fate }) => (typeof fate === "string" ? [] : fate));
 
@@ -80,7 +77,7 @@ function catchUpStage(
   const isUnloaded = isBehind && !isOver && eventLog.wholeTo !== null;
   const isUncertain = isUnloaded || (!isBehind && !isComplete);
   const sentences = [
-    ...describeKeys(restart, catchUp, groups.length > 0),
+    ...describeKeys(restart, catchUp, keyNounOf(groups)),
     ...(resync ? describeResync(resync, isOver) : []),
     ...describeGroups(restart, groups),
     ...(isComplete
@@ -121,10 +118,9 @@ function nameAll(missed: readonly MissedKey[]): string {
 function describeKeys(
   { start, harms, recovered, isOver }: Restart,
   catchUp: CatchUp,
-  hasRaft: boolean,
+  noun: string,
 ): Sentence[] {
   const { missed, isOnRing, isComplete, since } = catchUp;
-  const noun = hasRaft ? "eventual key" : "key";
   if (!isOnRing)
     return [
       reporting(
