@@ -10,6 +10,9 @@ import {
   subjectOfEvent,
   subjectOfKey,
 } from "../../shared/trace/clients/latest-request.ts";
+import { shownRow } from "../../shared/pictures/story/scope.ts";
+import { isSameJson } from "../../shared/text/canonical.ts";
+import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import { noSubject, type Subject } from "../../shared/trace/search/subject.ts";
 import { usePointed } from "./pointed.ts";
 import { currentOutline } from "./session/use-outline.ts";
@@ -20,7 +23,8 @@ export function subjectOf(state: LabStore, taught = usePointed.getState().keys):
   const { eventLog, subject, cursor, following, stoppedAt } = state;
   const event = selectedEvent(state);
   const selected = event === undefined ? noSubject : subjectOfEvent(eventLog, event);
-  if (selected.key !== null) return { ...selected, span: subject?.span ?? null };
+  const { span = null, downtime } = subject ?? {};
+  if (selected.key !== null) return { ...selected, span, ...(downtime !== undefined && { downtime }) };
   if (subject !== null) return subject;
   const request = latestRequest(eventLog, cursor ?? (following ? eventLog.last : stoppedAt));
   const latest = request === undefined ? noSubject : subjectOfEvent(eventLog, request);
@@ -56,6 +60,50 @@ export function chooseSubject(subject: ChosenSubject, marked: readonly number[])
   if (subject.span === null) return;
   setCursor(subject.span.to);
   showSpan(subject.span.from, subject.span.to);
+}
+
+/** Shows a row of the outline in all views. */
+export function showRow(row: OutlineRow): void {
+  const state = labStore.getState();
+  const { id, subject, events } = shownRow(state.eventLog, row, subjectOf(state));
+  chooseSubject({ ...subject, row: id }, events);
+}
+
+/** A search for the catch-up reads all keys. So it waits at least so long, and so many times as long as the last one took. */
+const downtimeRest = { ms: 500, factor: 50 };
+
+/** In a long session, the events of a row may arrive after it was chosen. */
+const isWatched = ({ subject, cursor, selection, eventLog }: LabStore) =>
+  subject?.row != null &&
+  (subject.downtime !== undefined || eventLog.isPart) &&
+  subject.span?.to === cursor &&
+  selection === null;
+
+/**
+ * The picture of a chosen kill or restart grows as the peers notice it and the node catches up, until the user moves the
+ * cursor or selects something. Must be called once.
+ */
+export function followDowntimes(): void {
+  let timer: ReturnType<typeof setTimeout> | null = null;
+  let tookMs = 0;
+  const look = () => {
+    timer = null;
+    const state = labStore.getState();
+    const row = isWatched(state) && currentOutline().rows.find(({ id }) => id === state.subject!.row);
+    if (!row) return;
+    const began = performance.now();
+    const { subject, events } = shownRow(state.eventLog, row, state.subject!);
+    tookMs = performance.now() - began;
+    const next = { ...subject, row: row.id };
+    if (subject.downtime === undefined || subject.span === null || isSameJson(next, state.subject)) return;
+    labStore.setState({ subject: next, marked: new Set(events) });
+    state.setCursor(subject.span.to);
+    state.showSpan(subject.span.from, subject.span.to);
+  };
+  labStore.subscribe((now, before) => {
+    if (now.eventLogVersion !== before.eventLogVersion && isWatched(now))
+      timer ??= setTimeout(look, Math.max(downtimeRest.ms, tookMs * downtimeRest.factor));
+  });
 }
 
 /** Follows a request that the user sends. Among the requests of busy clients, its key must be held to be seen. */

@@ -11,7 +11,7 @@ import { compared } from "../base/compared.ts";
 import { minutesText, plural } from "../base/format.ts";
 import { useHasTimes } from "../base/session/imported.ts";
 import { labStore, selectedEvent, selectedId, useLab } from "../base/store.ts";
-import { chooseSubject } from "../base/subject.ts";
+import { chooseSubject, showRow } from "../base/subject.ts";
 import { WholeNames } from "../base/ui/whole-names.tsx";
 import { filters, findRow, type Line, lineAt, linesOf, momentOf, type Unfolding } from "./lines.ts";
 import styles from "./outline.module.css";
@@ -220,9 +220,10 @@ const RowHead = memo(({ row, hasDetails, number, hasOutcome }: HeadProps) => {
 });
 
 /** A request that is under way is watched as it goes on. */
-function chooseRow({ id, subject, status, events }: OutlineRow): void {
-  if (status === "pending") labStore.getState().showPresent();
-  chooseSubject({ ...subject, ...(status === "pending" && { span: null }), row: id }, events);
+function chooseRow(row: OutlineRow): void {
+  if (row.status !== "pending") return showRow(row);
+  labStore.getState().showPresent();
+  chooseSubject({ ...row.subject, span: null, row: row.id }, row.events);
 }
 
 /** A request is compared by its arrival, and not by its answer. */

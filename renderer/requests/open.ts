@@ -8,14 +8,14 @@ import type { Key } from "../../shared/ids.ts";
 import { currentOutline } from "../base/session/use-outline.ts";
 import { showEvent } from "../base/show-event.ts";
 import { labStore } from "../base/store.ts";
-import { chooseSubject } from "../base/subject.ts";
+import { chooseSubject, showRow } from "../base/subject.ts";
 
 /** Returns false if the outline lists no such row. */
 function chooseRow(isWanted: (row: OutlineRow) => boolean): boolean {
   const row = currentOutline()
     .rows.flatMap((each) => [each, ...(each.rows ?? [])])
     .find(isWanted);
-  if (row !== undefined) chooseSubject({ ...row.subject, row: row.id }, row.events);
+  if (row !== undefined) showRow(row);
   return row !== undefined;
 }
 

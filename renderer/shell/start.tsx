@@ -18,6 +18,7 @@ import { startSessionLoop } from "../base/session/session-loop.ts";
 import { labStore } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { followBrowserHistory } from "../session/browser-history.ts";
+import { followDowntimes } from "../base/subject.ts";
 import { keepSubjectOverReloads } from "../session/reload.ts";
 import { keepSlideOverReloads } from "../slides/reload.ts";
 
@@ -45,6 +46,7 @@ export function startWindow(connection: LabConnection, files: Files | null): voi
   if (!isPage && !isSite) followBrowserHistory();
   if (!isPage && !isSite) watchLab(connection);
   keepSubjectOverReloads();
+  followDowntimes();
   keepSlideOverReloads();
   root().render(
     <StrictMode>

@@ -2,7 +2,8 @@
 import { create } from "zustand";
 import type { PageView } from "../../../shared/contract/transfer.ts";
 import type { Subject } from "../../../shared/trace/search/subject.ts";
-import { chooseSubject } from "../subject.ts";
+import { chooseSubject, showRow } from "../subject.ts";
+import { currentOutline } from "./use-outline.ts";
 
 type PageEpisode = NonNullable<PageView["episodes"]>[number];
 
@@ -10,5 +11,8 @@ export const usePageEpisodes = create<{ readonly episodes: readonly PageEpisode[
   episodes: [],
 }));
 
-export const showEpisode = ({ subject, row, events }: PageEpisode): void =>
-  chooseSubject({ ...(subject as Subject), row }, events);
+export function showEpisode({ subject, row, events }: PageEpisode): void {
+  const fault = currentOutline().rows.find(({ id, kind }) => id === row && kind === "fault");
+  if (fault === undefined) chooseSubject({ ...(subject as Subject), row }, events);
+  else showRow(fault);
+}

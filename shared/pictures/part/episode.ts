@@ -16,7 +16,7 @@ import { fieldOf, isLab } from "../../events/typed.ts";
 import { choose } from "../story/choose.ts";
 import { type Chosen, withOtherEnds } from "../story/chosen.ts";
 import { busyNodes } from "../story/picture/rows.ts";
-import { scopeOf } from "../story/scope.ts";
+import { scopeOf, shownRow } from "../story/scope.ts";
 import type { Story } from "../story/types.ts";
 import { leftOutSentences } from "./left-out.ts";
 import { keysOf, type StorySource, storyOfChosen } from "./story.ts";
@@ -29,8 +29,10 @@ const usualEventsMax = 120;
 const idleNamedMax = 4;
 
 /** All that the window draws in the episode's time, and the events of nodes that its account names. */
-function chooseFor(eventLog: EventLog, { example }: Episode, { steps }: Account) {
-  const named = [...new Set([...example.events, ...eventsIn(steps)])]
+function chooseFor(eventLog: EventLog, example: Episode["example"], { steps }: Account) {
+  // The account of a kill or a restart names all peers and keys, and its picture only a few.
+  const told = example.subject.downtime === undefined ? eventsIn(steps) : [];
+  const named = [...new Set([...example.events, ...told])]
     .flatMap((id) => eventLog.event(id) ?? [])
     .filter(({ node }) => node !== labLane)
     .sort(timeOrder)
@@ -122,9 +124,10 @@ export function episodeSource(
   account = accountOf(inquiry, episode),
 ): StorySource {
   const { eventLog } = inquiry;
-  const { named, whole } = chooseFor(eventLog, episode, account);
+  const example = shownRow(eventLog, episode.example);
+  const { named, whole } = chooseFor(eventLog, example, account);
   const { from, to } = whole;
-  const events = thinned(eventLog, whole.events, named, episode.example, eventsMax);
+  const events = thinned(eventLog, whole.events, named, example, eventsMax);
   const kept = new Set(events);
   const dropped = whole.events.length - events.length;
   const chosen: Chosen = {

@@ -27,6 +27,8 @@ export interface Scope {
   readonly waiting?: readonly Waiting[];
   /** Whether suspicions are drawn. Without a key they are, unless an application has something to tell. */
   readonly beliefs?: boolean;
+  /** See `Subject`. Of the suspicions, only a few about that node are drawn. */
+  readonly downtime?: number | undefined;
   /** Draws all answers that make a majority of Raft, and not only the last. */
   readonly showsMajorities?: boolean;
   /** Draws each hint, and what began each election. A slide has no room for them. */

@@ -11,7 +11,7 @@ import { actsDuring, momentsOf, type TimedFault } from "./timed.ts";
 import type { DrawnFault } from "./types.ts";
 import { lifetimesOf, untilSpawn } from "../../trace/faults/intervals.ts";
 
-type Down = Extract<Band, { kind: "down" }>;
+export type Down = Extract<Band, { kind: "down" }>;
 
 const downLabels: Readonly<Record<string, string>> = {
   failed: "crashed",
@@ -71,7 +71,7 @@ export function stoppingFaults(eventLog: EventLog, from: TimeMs, until: TimeMs):
   });
 }
 
-function endLabel(eventLog: EventLog, { node, from, event, signs }: Down): string {
+export function endLabel(eventLog: EventLog, { node, from, event, signs }: Down): string {
   if (lifetimesOf(eventLog).at(node, { at: from, id: event }).powerCut !== undefined) return "power cut";
   const how = signs.findLast((sign) => sign.how !== "removed")?.how ?? "stopped";
   const hasLeft =
@@ -79,15 +79,19 @@ function endLabel(eventLog: EventLog, { node, from, event, signs }: Down): strin
   return hasLeft ? "removed" : (downLabels[how] ?? how);
 }
 
+/** The latest downtime of a node that began before this event of its own. */
+export const downtimeBefore = (eventLog: EventLog, event: RecordedEvent): Down | undefined =>
+  bands(eventLog).findLast(
+    (band): band is Down =>
+      band.kind === "down" &&
+      band.node === event.node &&
+      timeOrder({ at: band.from, id: band.event }, event) < 0,
+  );
+
 /** The words for the start of a node whose disk was wiped; null for any other event. */
 export function emptyStartLabel(eventLog: EventLog, start: RecordedEvent): string | null {
   if (!isLocal(start, "start")) return null;
-  const down = bands(eventLog).findLast(
-    (band): band is Down =>
-      band.kind === "down" &&
-      band.node === start.node &&
-      timeOrder({ at: band.from, id: band.event }, start) < 0,
-  );
+  const down = downtimeBefore(eventLog, start);
   return down !== undefined && actsWhile(eventLog, down, start.at).at(-1)?.name === "wipe"
     ? "restarted empty"
     : null;

@@ -138,12 +138,21 @@ export function hintsLabel(events: readonly RecordedEvent[]): string | null {
   return owners.length === 0 ? null : `${owners.length === 1 ? "hint" : "hints"} for ${nodesLabel(owners)}`;
 }
 
+const beliefWords = { suspect: "suspected", dead: "declared dead", left: "left" };
+
 /** The words for a change of belief; null for another event. */
 export function beliefLabel(event: RecordedEvent): string | null {
   const { name, detail } = typed(event);
   if (name === "refute") return "says it is alive";
   if (name !== "member") return null;
-  const { about = "a node", status = "changed" } = detail;
+  const { about = "a node", status, previous } = detail;
+  if (status === "alive") return `${about} alive${previous == null || previous === "alive" ? "" : " again"}`;
+  return `${about} ${status === undefined ? "changed" : beliefWords[status]}`;
+}
+
+/** A slide has its caption to name the terms, so its labels say whose belief has changed. */
+export function slideBeliefLabel(event: RecordedEvent): string {
+  const { about = "a node", status = "changed" } = detailOf(event, "member");
   return status === "suspect" ? `suspects ${about}` : `thinks ${about} is ${status}`;
 }
 

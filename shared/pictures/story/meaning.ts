@@ -19,7 +19,9 @@ import {
   requestLabel,
   type Shortener,
   shortenerOf,
+  slideBeliefLabel,
 } from "./labels.ts";
+import { restartNote } from "./restart-note.ts";
 import { writtenMeaning } from "./written.ts";
 import { verbOf } from "../../trace/keys/requests.ts";
 import { firstStored, stampStored } from "../../trace/keys/write-stamps.ts";
@@ -57,6 +59,7 @@ export function plainMeaning(eventLog: EventLog, step: NodeStep, values: Values,
   const stored = own.findLast((event) => event.name !== "discarded" && values.at(event) !== null);
   const said = own.find(({ name }) => name === "start") ?? own.findLast((event) => labelOf(event) !== null);
   const pointedAt = own.find(({ id }) => chosen.asked.has(id));
+  const note = said?.name === "start" && chosen.isThorough === true ? restartNote(eventLog, said) : "";
   return {
     lead: own.find(isReply) ?? said ?? stored ?? pointedAt ?? first,
     kind: kinds[said?.name ?? ""] ?? "step",
@@ -66,6 +69,7 @@ export function plainMeaning(eventLog: EventLog, step: NodeStep, values: Values,
         : pointedAt?.op === "membership"
           ? nameLabel(pointedAt)
           : null,
+    ...(note !== "" && { note }),
     value: stored === undefined ? null : values.at(stored),
     request,
   };
@@ -93,5 +97,6 @@ export function plainSlideLabel(
   if (reply?.key !== undefined && !hasBars) return label ?? "ok";
   // The arrow has the name already.
   if (events[0]!.type === "receive" && label === nameLabel(events[0]!)) return null;
-  return lead.op === "membership" && events.some(({ type }) => type !== "local") ? null : label;
+  if (lead.op === "membership" && events.some(({ type }) => type !== "local")) return null;
+  return lead.name === "member" && label !== null ? slideBeliefLabel(lead) : label;
 }

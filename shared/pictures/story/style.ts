@@ -8,6 +8,8 @@ import { memoise } from "../../memoise.ts";
 import { listOf } from "../../trace/event-list.ts";
 import type { Json, RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
+import type { OutlineRow } from "../../trace/outline/types.ts";
+import type { Subject } from "../../trace/search/subject.ts";
 import type { Chosen, Plot, Search } from "./chosen.ts";
 import type { OwnFaults } from "./faults.ts";
 import { messageLabel, nameLabel, outcomeLabel, type Shortener, typeLabel } from "./labels.ts";
@@ -31,6 +33,8 @@ export interface StoryStyle {
   tells(event: RecordedEvent): boolean;
   /** The events that explain the told ones, such as elections. */
   context?(eventLog: EventLog, search: Search, told: readonly RecordedEvent[]): readonly RecordedEvent[];
+  /** The row with the subject and the marked events of its picture, where the whole session tells more than the outline. */
+  shownRow?(eventLog: EventLog, row: OutlineRow, followed?: Subject): OutlineRow;
 
   // Lanes and faults.
   /** True when the lanes keep the order in which the cluster names its nodes. */

@@ -17,6 +17,8 @@ export interface Subject {
   readonly request: RequestId | null;
   /** The time that is in sight. The cluster is shown as it was at its end. Null means the latest events. */
   readonly span: TimeSpan | null;
+  /** When the span shows a kill or a restart: the id of the event with which the node went down. */
+  readonly downtime?: number;
 }
 
 export const noSubject: Subject = { key: null, isStrong: false, request: null, span: null };

@@ -5,7 +5,7 @@ import { drawFrom } from "../../../shared/draw.ts";
 import { oncePer } from "../../../shared/memoise.ts";
 import { choose } from "../../../shared/pictures/story/choose.ts";
 import { latest, momentOf, type View } from "../../../shared/pictures/story/picture/view.ts";
-import { scopeOf } from "../../../shared/pictures/story/scope.ts";
+import { scopeOf, shownRow } from "../../../shared/pictures/story/scope.ts";
 import { storyOf } from "../../../shared/pictures/story/story.ts";
 import { labLane } from "../../../shared/events/event.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
@@ -62,5 +62,5 @@ export const picturesOf = oncePer((session: Pick<Session, "seed" | "events">): r
     );
   return outlineOf(eventLog)
     .rows.flatMap((row) => [row, ...sampleOf(row)])
-    .map((row) => pictureOfRow(eventLog, row));
+    .map((row) => pictureOfRow(eventLog, shownRow(eventLog, row)));
 });

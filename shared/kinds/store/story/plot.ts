@@ -11,6 +11,7 @@ import { beginsStrong, requestOf } from "../../../trace/clients/requests.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../trace/search/subjects.ts";
 import { detailOf } from "../../../events/typed.ts";
 import { campaignOf, castVotes, isFollowing, stepsDown } from "./campaigns.ts";
+import { downtimeBeliefs } from "./downtime.ts";
 import { awaitedMessages, winningVotes } from "./majorities.ts";
 
 const ofApplication: ReadonlySet<string> = new Set([
@@ -72,7 +73,7 @@ function handoffBefore(eventLog: EventLog, delivered: RecordedEvent): RecordedEv
 
 export function storeContext(
   eventLog: EventLog,
-  { keys, isStrong, span, beliefs, take, showsMajorities, isThorough }: Search,
+  { keys, isStrong, span, beliefs, downtime, take, showsMajorities, isThorough }: Search,
   told: readonly RecordedEvent[],
 ): RecordedEvent[] {
   const { plot, elections, followings, doubts, snapshots } = listsIn(eventLog);
@@ -81,7 +82,11 @@ export function storeContext(
     ? -Infinity
     : (bands(eventLog)[0]?.from ?? Infinity);
   const hasBeliefs =
-    beliefs === true || (keys.length === 0 && isStrong !== true && (span != null || plot().length === 0));
+    beliefs === true ||
+    (downtime === undefined &&
+      keys.length === 0 &&
+      isStrong !== true &&
+      (span != null || plot().length === 0));
   const isAboutRaft =
     keys.length === 0 || told.some((event) => event.op === "consensus" || beginsStrong(event));
   const [strong, elected] = [told.filter(beginsStrong), isAboutRaft ? take(elections()) : []];
@@ -106,5 +111,6 @@ export function storeContext(
     // A snapshot names no key, but it brings the value to a node that lacks the log.
     ...(isStrong === true && keys.length > 0 ? take(snapshots()) : []),
     ...(hasBeliefs ? take(doubts()).filter(({ at }) => at >= brokenFrom) : []),
+    ...(downtime === undefined ? [] : downtimeBeliefs(eventLog, downtime)),
   ];
 }

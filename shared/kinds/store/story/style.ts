@@ -11,6 +11,7 @@ import { isWritten } from "../../../trace/imported/imported.ts";
 import { isReply } from "../../../trace/clients/requests.ts";
 import { fieldOf } from "../../../events/typed.ts";
 import { campaignLabel, voteLabel } from "./campaigns.ts";
+import { downtimeRow } from "./downtime.ts";
 import { withLoggedValues } from "./logged.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";
 import { isOfStrongKey, roleBands, strongValues } from "./raft.ts";
@@ -54,6 +55,7 @@ export const storeStyle: StoryStyle = {
   plot: storePlot,
   tells: isTold,
   context: storeContext,
+  shownRow: downtimeRow,
   meaning(eventLog, step, values, chosen) {
     const meaning = plainStyle.meaning(eventLog, step, values, chosen);
     const vote = voteLabel(eventLog, step.chosen);

@@ -253,6 +253,7 @@ function drawOnLane(sheet: Sheet, fault: OfNode, span: Span): void {
       layers.marks.push(...cross(start, em * 0.45, { stroke: colour, width: sheet.thin * 1.8, target }));
       sheet.taken.push(around(start, em * 0.55));
     }
+    if (!sheet.isSlide) drawDowntime(sheet, fault, span, row.y);
     const inGap: Places = (width, height) =>
       start[0] + em + width < span[1] + em ? [[start[0] + em, row.y - height / 2]] : [];
     // Without a cross, the words may stand anywhere in the gap, but not in the recap before it.
@@ -278,6 +279,16 @@ function drawOnLane(sheet: Sheet, fault: OfNode, span: Span): void {
     const hasRole = sheet.story.roles.some(({ node }) => node === fault.node);
     drawSetting(sheet, fault, span, row.y + half + em * (hasRole ? 0.6 : 0.15), "warning");
   }
+}
+
+/** Faint dots lead the eye across the gap in a lane, unless its node has left for good. */
+function drawDowntime({ story, layers, em, thin }: Sheet, down: OfNode, span: Span, y: number): void {
+  const isRemoved = story.faults.some(
+    (fault) => fault.isRemoval === true && "node" in fault && fault.node === down.node,
+  );
+  if (down.to === null && isRemoved) return;
+  const points = span.map((x): Point => [x, y]);
+  layers.lanes.push({ kind: "path", points, stroke: "faint", width: thin, dash: [1, em * 0.5] });
 }
 
 function sayAlong(sheet: Sheet, fault: DrawnFault, span: Span, y: number, fill: string): void {

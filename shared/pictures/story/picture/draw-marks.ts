@@ -9,7 +9,7 @@ import { isNumberedOnBand } from "./band-numbers.ts";
 import { dimming } from "./dimming.ts";
 import { saysAll } from "./draw-bars.ts";
 import { stripeOf } from "./draw-lanes.ts";
-import { beside, either, level, type Line } from "./labels.ts";
+import { beside, either, level, type Line, type Places } from "./labels.ts";
 import { around, cross, onCircle, type Point, type Shape } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
@@ -31,7 +31,8 @@ function isHighlighted({ focus, story }: Sheet, mark: Mark): boolean {
   if (story.look.barsNameRequests) return hasNewValue(mark);
   if (mark.isSpanEdge === true) return false;
   if (keepsHint(mark)) return false;
-  if (mark.lead.op === "membership") return detailOf(mark.lead, "member").status === "dead";
+  if (mark.lead.op === "membership")
+    return story.key === null && detailOf(mark.lead, "member").status === "dead";
   if (story.key === null)
     return mark.label !== null && focus.selected.length === 0 && focus.marked.size === 0;
   return (
@@ -126,6 +127,8 @@ export function drawMarks(sheet: Sheet): void {
       continue;
     const distance = Math.max(radius, sheet.half) + em * 0.15;
     const places = either(
+      // The gap in its lane has room for the lines of a restart.
+      ...(mark.kind === "start" && mark.note !== undefined ? [before(centre, distance + em * 0.2)] : []),
       beside(centre, distance),
       beside(centre, Math.max(radius + 1, sheet.rows.rowOf.get(mark.node)!.reach ?? 0) + em * 0.1),
       ...(isSelected ? [level([centre], distance)] : []),
@@ -154,6 +157,11 @@ export function drawMarks(sheet: Sheet): void {
     });
   }
 }
+
+const before =
+  ([x, y]: Point, gap: number): Places =>
+  (width, height) =>
+    [0.5, 0.2, 0.8].map((share) => [x - gap - width, y - height * share]);
 
 /** Whether the band that begins at a mark has the mark's words already. */
 const isOnBand = ({ labels }: Sheet, { label, value }: Mark, [, y]: Point): boolean =>
@@ -242,7 +250,7 @@ const star = Array.from({ length: 10 }, (_, index) =>
 
 /** The sentence of a mistake needs several lines. */
 const noteLines = ({ note = "", kind }: Mark): readonly string[] =>
-  kind === "failure" ? inLines(note, 55).slice(0, 4) : [note].filter((line) => line !== "");
+  kind === "failure" ? inLines(note, 55).slice(0, 4) : note.split("\n").filter((line) => line !== "");
 
 export function signOf(
   { kind }: Pick<Mark, "kind">,
@@ -289,7 +297,11 @@ function linesOf(sheet: Sheet, mark: Mark, fill: string): Line[] {
       : sheet.font(1.05, 450);
   const phrase = [
     ...(text === null ? [] : [{ text, fill, font }]),
-    ...noteLines(mark).map((line) => ({ text: line, fill, font: sheet.font(1.05, 550) })),
+    ...noteLines(mark).map((line) => ({
+      text: line,
+      fill,
+      font: mark.kind === "start" ? sheet.font(1, 450) : sheet.font(1.05, 550),
+    })),
   ];
   const version = isSelected && mark.value && !isNumberedOnBand(sheet, mark.value) ? mark.value : null;
   const numbered = version && versionText(story, version);

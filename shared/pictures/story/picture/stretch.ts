@@ -109,6 +109,16 @@ const tickNeeds = (bars: readonly Bar[]): Need[] =>
     return from === to ? { from, to: next, length: lengthOf(words) + 1 } : [];
   });
 
+/** The lines of a restart stand before its mark, where no arrow crosses its lane. */
+const restartNeeds = ({ marks, columns, faults }: Story): Need[] =>
+  marks.flatMap(({ kind, node, label, note, x }) => {
+    if (kind !== "start" || note === undefined) return [];
+    const from = columns.findLast((column) => column.x < x)?.x ?? -Infinity;
+    const fault = faults.find((each) => each.from === from && "node" in each && each.node === node);
+    const length = Math.max(...[label ?? "", ...note.split("\n")].map(lengthOf));
+    return { from, to: x, length: length + (fault ? lengthOf(fault.text) + 1 : 0) };
+  });
+
 function needsOf(story: Story): Need[] {
   const { marks, bars, roles, faults, stubs, look } = story;
   if (hasWordBands(look)) return clockNeeds(story);
@@ -129,6 +139,7 @@ function needsOf(story: Story): Need[] {
       .filter((fault) => fault.kind === "partition")
       .map(({ from, to, sides }) => ({ from, to, length: lengthOf(sides) * 0.85 })),
     ...tickNeeds(bars),
+    ...restartNeeds(story),
     ...stubs.flatMap(({ from, waiting }) =>
       waiting ? { from: from.x, to: null, length: waitingLength } : [],
     ),

@@ -205,7 +205,7 @@ it("suspicions are drawn only after somebody has broken something", () => {
     eventLog.append(run.all.filter(({ name }) => !names.includes(name)));
     return storyOfKeys(eventLog, []).marks.map(({ label }) => label);
   };
-  expect(without("step")).toContain("thinks C is dead");
+  expect(without("step")).toContain("C declared dead");
   expect(
     without(
       "step",

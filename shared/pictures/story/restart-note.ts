@@ -1,0 +1,36 @@
+/** The lines under the label of a restart: what the node found on its disk, as far as that is recorded. */
+import type { RecordedEvent } from "../../events/event.ts";
+import { detailOf } from "../../events/typed.ts";
+import { readerOf } from "../../kinds/readers.ts";
+import { counted } from "../../text/phrases.ts";
+import type { EventLog } from "../../trace/event-log.ts";
+import { isSketched } from "../../trace/imported/sketched.ts";
+import { holdingsOf } from "../../trace/search/subjects.ts";
+import { emptyStartLabel } from "./down-faults.ts";
+
+const clockWords = { restored: "vector clock restored", lost: "vector clock lost", new: "new vector clock" };
+
+export const recoveredAfter = (eventLog: EventLog, start: RecordedEvent): RecordedEvent | undefined =>
+  holdingsOf(eventLog).findLast(
+    ({ name, node, life }) => name === "recovered" && node === start.node && life === start.life,
+  );
+
+function describeData(eventLog: EventLog, start: RecordedEvent): string | undefined {
+  if (emptyStartLabel(eventLog, start) !== null) return "disk wiped";
+  const { replay, damage } = detailOf(recoveredAfter(eventLog, start), "recovered");
+  if (damage !== undefined) return replay === undefined ? "data damaged" : "log damaged";
+  if (replay?.isDatabaseDamaged === true) return "database damaged";
+  if (replay?.transactions === 0) return replay.snapshot ? "loaded a snapshot" : "nothing to replay";
+  if (replay?.transactions !== undefined) return `replayed ${counted(replay.transactions, "transaction")}`;
+  const { keys = 0 } = detailOf(start, "start");
+  return keys === 0 ? undefined : `loaded ${counted(keys, "key")}`;
+}
+
+/** Empty when nothing is known. */
+export function restartNote(eventLog: EventLog, start: RecordedEvent): string {
+  if (isSketched(eventLog) || !readerOf(eventLog).reportsItself) return "";
+  const { clock } = detailOf(start, "start");
+  return [describeData(eventLog, start) ?? [], clock === undefined ? [] : clockWords[clock]]
+    .flat()
+    .join("\n");
+}
