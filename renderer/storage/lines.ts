@@ -1,6 +1,8 @@
 /** The lines of a page of the log: its records, the folds over snapshot and bookkeeping, and the rules between them. */
 import type { NodeStorage, RecordView } from "../../shared/contract/storage.ts";
 import { flushedTo, idOf, startSnapshot } from "./describe.ts";
+import { rangeText } from "./record-words.ts";
+import { noRestarts, type Restarts, wasReplayed } from "./restarts.ts";
 
 export interface FoldLine {
   readonly kind: "fold";
@@ -14,7 +16,15 @@ export interface FoldLine {
 export type Line =
   | FoldLine
   | { readonly kind: "record"; readonly id: string; readonly record: RecordView }
-  | { readonly kind: "rule"; readonly id: "start" | "flushed" };
+  | Rule;
+
+interface Rule {
+  readonly kind: "rule";
+  readonly id: string;
+  /** "start": a start of which only the position is known. "replayed" ends the records that a restart has replayed. */
+  readonly about: "start" | "restart" | "replayed" | "flushed";
+  readonly text: string;
+}
 
 const isBookkeeping = ({ meaning, problem }: RecordView) => problem === null && meaning?.kind !== "data";
 const lineOf = (record: RecordView): Line => ({ kind: "record", id: idOf(record), record });
@@ -25,6 +35,7 @@ export function linesOf(
   records: readonly RecordView[],
   chosen: RecordView | null,
   toggled: ReadonlyMap<string, boolean>,
+  restarts: Restarts = noRestarts,
 ): Line[] {
   const fold = (id: string, held: readonly RecordView[], isOpenAtFirst = false): FoldLine => ({
     kind: "fold",
@@ -39,7 +50,7 @@ export function linesOf(
     covered.some(({ problem }) => problem !== null);
   const top = snapshot && { ...fold("snapshot", covered, isWanted), snapshot };
   const hidden = top?.isOpen === true ? 0 : covered.length;
-  const rules = rulesOf(view, records);
+  const rules = rulesOf(view, records, restarts, records[hidden]?.position ?? Infinity);
   const lines: Line[] = top === undefined ? [] : [top];
   let run: RecordView[] = [];
   const endRun = () => {
@@ -51,7 +62,8 @@ export function linesOf(
     const record = records[index];
     const here = rules.filter(({ before }) => before === index);
     if (here.length > 0 || record === undefined || !isBookkeeping(record)) endRun();
-    for (const { id } of here) lines.push({ kind: "rule", id });
+    else if (run[0] && wasReplayed(restarts, run[0]) !== wasReplayed(restarts, record)) endRun();
+    for (const { rule } of here) lines.push(rule);
     if (record === undefined) break;
     if (isBookkeeping(record)) run.push(record);
     else lines.push(lineOf(record));
@@ -59,13 +71,33 @@ export function linesOf(
   return lines;
 }
 
-/** The rules that lie on this page, each with the index of the record below it. */
-function rulesOf(view: NodeStorage, records: readonly RecordView[]) {
+/** The rules that lie on this page, each with the index of the record below it. `firstShown`: the first record outside the snapshot's fold. */
+function rulesOf(view: NodeStorage, records: readonly RecordView[], restarts: Restarts, firstShown: number) {
   const [first, last] = [records[0]?.position ?? Infinity, records.at(-1)?.position ?? 0];
-  const rule = (id: "start" | "flushed", position: number | null) =>
+  const ruleAt = (position: number | null, about: Rule["about"], text: string, id: string = about) =>
     position === null || position < first - 1 || position > last
       ? []
-      : [{ id, before: records.findLastIndex((record) => record.position <= position) + 1 }];
+      : {
+          rule: { kind: "rule", id, about, text } as const,
+          before: records.findLastIndex((record) => record.position <= position) + 1,
+        };
+  const { all, replayed } = restarts;
   // The first start has found nothing.
-  return [...rule("start", view.lastStart?.position || null), ...rule("flushed", flushedTo(view))];
+  const lastStart = view.lastStart?.position || null;
+  return [
+    replayed !== null && replayed.first <= last && replayed.last >= firstShown
+      ? ruleAt(
+          Math.min(replayed.last, last),
+          "replayed",
+          `${rangeText(replayed.first, replayed.last)} replayed at the restart`,
+        )
+      : [],
+    ...all.map(({ position, text, start }) => ruleAt(position, "restart", text, restartLineId(start))),
+    all.some(({ position }) => position === lastStart)
+      ? []
+      : ruleAt(lastStart, "start", "the last start went on from here"),
+    ruleAt(flushedTo(view), "flushed", "flushed up to here"),
+  ].flat();
 }
+
+export const restartLineId = (start: number): string => `restart ${start}`;

@@ -1,10 +1,14 @@
 import { type CSSProperties, useLayoutEffect, useState } from "react";
 import type { NodeStorage } from "../../shared/contract/storage.ts";
+import { holdingsOf } from "../../shared/trace/search/subjects.ts";
+import { labStore, useLab } from "../base/store.ts";
 import { useSize } from "../base/ui/use-size.ts";
 import { flushedTo, idOf } from "./describe.ts";
 import { FoldCells, RecordCells } from "./line-cells.tsx";
-import { type FoldLine, type Line, linesOf } from "./lines.ts";
+import { type FoldLine, type Line, linesOf, restartLineId } from "./lines.ts";
 import styles from "./log.module.css";
+import { restartsIn, wasReplayed } from "./restarts.ts";
+import { chosenRestart } from "./subject.ts";
 import { elementOf, useListKeys } from "./use-list-keys.ts";
 import type { Records } from "./use-records.ts";
 import type { Replayed } from "./use-replay.ts";
@@ -17,17 +21,33 @@ interface ListProps {
   readonly followed: Followed;
 }
 
-const ruleTexts = { start: "the last start went on from here", flushed: "flushed up to here" };
-
 const takesFocus = (line: Line) =>
   line.kind === "record" || (line.kind === "fold" && line.records.length > 0);
+
+/** `selected`: the id of the chosen restart's event. */
+function useRestarts(view: NodeStorage) {
+  const selected = useLab((state) => chosenRestart(state, view.node)?.id);
+  useLab(({ eventLog }) => holdingsOf(eventLog).length);
+  return { restarts: restartsIn(labStore.getState().eventLog, view, selected), selected };
+}
 
 /** A page of records. One line can be reached with Tab, and the others with the arrow keys. */
 export function RecordList({ view, records, replayed, followed }: ListProps) {
   const { shown, chosen, choose } = records;
   const [list, size] = useSize<HTMLUListElement>();
   const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());
-  const lines = linesOf(view, shown.page.records, chosen, toggled);
+  const { restarts, selected } = useRestarts(view);
+  const lines = linesOf(view, shown.page.records, chosen, toggled, restarts);
+  // The chosen restart stays in sight until the user chooses a record.
+  const wantedRule = records.isUsersChoice
+    ? undefined
+    : lines.find(({ id }) => selected !== undefined && id === restartLineId(selected))?.id;
+  const isReplayed = (line: Line) =>
+    line.kind === "rule"
+      ? line.about === "replayed"
+      : line.kind === "record"
+        ? wasReplayed(restarts, line.record)
+        : line.snapshot === undefined && wasReplayed(restarts, line.records[0]!);
   const stops = lines.filter(takesFocus);
   const onKeyDown = useListKeys(list, view, records, stops);
   const reached = chosen === null ? stops.at(-1)?.id : idOf(chosen);
@@ -36,9 +56,11 @@ export function RecordList({ view, records, replayed, followed }: ListProps) {
 
   useLayoutEffect(() => {
     if (size === null || reached === undefined) return;
-    if (newest !== undefined) list.current?.scrollTo({ top: list.current.scrollHeight });
+    const rule = wantedRule && elementOf(list.current, wantedRule);
+    if (rule) list.current!.scrollTo({ top: rule.offsetTop - size.height * 0.55 });
+    else if (newest !== undefined) list.current?.scrollTo({ top: list.current.scrollHeight });
     else if (hasChosen) elementOf(list.current, reached)?.scrollIntoView({ block: "nearest" });
-  }, [list, size, newest, hasChosen, reached]);
+  }, [list, size, newest, hasChosen, reached, wantedRule]);
 
   function toggle(fold: FoldLine) {
     if (fold.records.some((record) => record === chosen)) choose(null);
@@ -61,13 +83,17 @@ export function RecordList({ view, records, replayed, followed }: ListProps) {
       style={{ "--lc-digits": String(view.log.last).length } as CSSProperties}
     >
       {lines.map((line) => (
-        <li key={line.id}>
+        <li key={line.id} className={isReplayed(line) ? styles["replayed"] : undefined}>
           {line.kind === "rule" ? (
             <p
               className={styles["rule"]}
-              data-loud={line.id === "flushed" && flushedTo(view) !== view.log.last}
+              data-line={line.id}
+              data-about={line.about}
+              data-loud={
+                line.about === "restart" || (line.about === "flushed" && flushedTo(view) !== view.log.last)
+              }
             >
-              {ruleTexts[line.id]}
+              {line.text}
             </p>
           ) : line.kind === "record" ? (
             <button

@@ -2,7 +2,7 @@
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import { type RowName, strongScope } from "../../shared/contract/log-contents.ts";
 import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
-import type { Subject } from "../../shared/trace/search/subject.ts";
+import { justBefore, type Subject } from "../../shared/trace/search/subject.ts";
 import { eventsOfKey } from "../../shared/trace/search/subjects.ts";
 import { type LabStore, selectedEvent } from "../base/store.ts";
 import { momentOn, stepRangeOf, storedKeyOf, storesOfEvent, storesOfRequest } from "../base/stored-writes.ts";
@@ -26,9 +26,18 @@ function keylessEvent(state: LabStore): RecordedEvent | undefined {
   return storesOfWrite(state).length === 0 ? event : undefined;
 }
 
+/** The start of a node that is selected, or else that of the chosen row. With `node`, only one of that node. */
+export function chosenRestart(state: LabStore, node?: string): RecordedEvent | undefined {
+  const [marked = 0] = state.subject?.downtime === undefined ? [] : state.marked;
+  const event = selectedEvent(state) ?? state.eventLog.event(marked);
+  return event?.name === "start" && event.node === (node ?? event.node) ? event : undefined;
+}
+
 /** The nodes that the selection or the subject points to, the best first. */
 export function pointedNodes(state: LabStore): readonly string[] {
   if (state.selection?.kind === "node") return [state.selection.node];
+  const restart = chosenRestart(state);
+  if (restart !== undefined) return [restart.node];
   const storing = keylessEvent(state) === undefined ? storesOfSubject(state).map(({ node }) => node) : [];
   const event = selectedEvent(state);
   return event === undefined ? storing : [storing[0] ?? event.node];
@@ -43,7 +52,7 @@ function storesOfSubject(state: LabStore): RecordedEvent[] {
 }
 
 /**
- * The record of the chosen write, or else the newest one at the time cursor. Null while the user has chosen no key at the
+ * The record of the chosen write, the last one before the chosen restart, or else the newest one at the time cursor. Null while the user has chosen no key at the
  * present. "elsewhere": only other nodes have stored the chosen write.
  */
 export function wantedRecord(
@@ -51,6 +60,9 @@ export function wantedRecord(
   node: string,
 ): CommandParams<"node.findRecord"> | "elsewhere" | null {
   const { eventLog, subject, selection, cursor } = state;
+  const restart = chosenRestart(state, node);
+  if (restart !== undefined)
+    return { node, key: "", until: momentOn(eventLog, node, justBefore(restart.at)) };
   const isSelected = selection?.kind === "event";
   const all = subject !== null || isSelected ? storesOfWrite(state) : [];
   const stores = isSelected || all.some(({ at }) => at <= (cursor ?? Infinity)) ? all : [];

@@ -16,6 +16,8 @@ export interface Records {
   readonly pager: RecordPager;
   /** Always one of the page. */
   readonly chosen: RecordView | null;
+  /** False while the subject, the selection or the time cursor decides. */
+  readonly isUsersChoice: boolean;
   readonly choose: (record: RecordView | null) => void;
   /** Says why the subject has no record here. */
   readonly absence: string | null;
@@ -54,7 +56,11 @@ export function useRecords(view: NodeStorage, isReadable: boolean): Records {
   const { node } = view;
   const [shown, setShown] = useState<Shown>(firstShown);
   const [pager] = useState(() => new RecordPager((file) => recordsOf(node, file), setShown));
-  const [choice, setChoice] = useState<{ readonly id?: string; readonly absence?: string }>({});
+  const [choice, setChoice] = useState<{
+    readonly id?: string;
+    readonly absence?: string;
+    readonly isUsers?: true;
+  }>({});
   const [selection, subject] = [useLab((state) => state.selection), useLab((state) => state.subject)];
   const event = selection?.kind === "event" ? selection : null;
   const cursor = useRestingCursor();
@@ -102,10 +108,17 @@ export function useRecords(view: NodeStorage, isReadable: boolean): Records {
   const choose = useCallback(
     (record: RecordView | null) => {
       pager.stay();
-      setChoice(record === null ? {} : { id: idOf(record) });
+      setChoice({ isUsers: true, ...(record !== null && { id: idOf(record) }) });
     },
     [pager],
   );
   const chosen = shown.page.records.find((record) => idOf(record) === choice.id) ?? null;
-  return { shown, pager, chosen, choose, absence: choice.absence ?? null };
+  return {
+    shown,
+    pager,
+    chosen,
+    isUsersChoice: choice.isUsers === true,
+    choose,
+    absence: choice.absence ?? null,
+  };
 }

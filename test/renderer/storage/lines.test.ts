@@ -13,7 +13,7 @@ const drawn = (view: NodeStorage, chosen: RecordView | null = null, page = recor
   linesOf(view, page, chosen, new Map())
     .map((line) =>
       line.kind === "rule"
-        ? line.id
+        ? line.about
         : line.kind === "record"
           ? line.record.position
           : `[${line.records.map(({ position }) => position).join()}]`,

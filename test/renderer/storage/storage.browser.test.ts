@@ -218,6 +218,10 @@ describe("a node's storage in the window", () => {
     await restartIn("Rebuild", "Start");
     await running.untilAlive(nodes);
     await eventually(async () => expect(await valueAt("node-3", "river")).toEqual(["Rhine"]));
+    await storage().getByText("power cut here, and restarted").waitFor();
+    await storage()
+      .getByText(/^1–\d+ replayed at the restart$/)
+      .waitFor();
   });
 
   it("says when it is enlarged over the past, and offers no undo for another node", async () => {
