@@ -389,8 +389,14 @@ export const labEvents = {
   "disk-copy": { node: text, label: text },
   /** The data directory of a stopped node was replaced by the copy. */
   "old-disk": { node: text, of: text },
-  /** A node's process has ended. `expected` is false when the lab did not ask for it, as in a crash. */
-  exited: { node: text, code: nullable(number), signal: nullable(text), expected: boolean },
+  /** A node's process has ended. `expected` is false when the lab did not ask for it, as in a crash. `startFailure` says why a start has failed. */
+  exited: {
+    node: text,
+    code: nullable(number),
+    signal: nullable(text),
+    expected: boolean,
+    startFailure: optional(text),
+  },
   /** The settings of one ordered link changed. Missing settings mean no fault. */
   link: { from: text, to: text, settings: jsonObject },
   /** The lab has reset the connections of real servers on a link. A missing end means every node. */

@@ -116,7 +116,7 @@ export function withGaps(eventLog: EventLog, explanation: Explanation): Explanat
     ...explanation,
     answer: `${explanation.answer} ${limit}`,
     ...(stages && {
-      stages: stages.with(-1, { ...stages.at(-1)!, text: `${stages.at(-1)!.text} ${limit}` }),
+      stages: stages.with(stages.length - 1, { ...stages.at(-1)!, text: `${stages.at(-1)!.text} ${limit}` }),
     }),
     sentences: [
       ...explanation.sentences,

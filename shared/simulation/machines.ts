@@ -242,7 +242,7 @@ export class Machines implements HostOwner {
       this.#end(
         machine,
         "failed",
-        { code: 1, signal: null, expected: false },
+        { code: 1, signal: null, expected: false, startFailure: found },
         `${node} did not start: ${found}`,
       );
       return;
@@ -277,7 +277,12 @@ export class Machines implements HostOwner {
   #end(
     machine: Machine,
     status: Status,
-    exit: { readonly code: number | null; readonly signal: string | null; readonly expected: boolean },
+    exit: {
+      readonly code: number | null;
+      readonly signal: string | null;
+      readonly expected: boolean;
+      readonly startFailure?: string;
+    },
     error?: string,
     diskProblem: string | null = null,
   ): void {

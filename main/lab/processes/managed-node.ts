@@ -33,7 +33,8 @@ export interface NodeOwner {
   onMessage(node: ManagedNode, message: NodeToLab): void;
   onReady(node: ManagedNode, life: number, pid: number): void;
   /** Called before the status changes. `expected` is false when the lab did not ask for the end. */
-  onExit(node: ManagedNode, exit: NodeExit, expected: boolean): void;
+  /** `startFailure`: why it could not start, if that is known. */
+  onExit(node: ManagedNode, exit: NodeExit, expected: boolean, startFailure: string | null): void;
   onChange(): void;
 }
 
@@ -319,7 +320,7 @@ export class ManagedNode implements NodeSetup {
   #onExit(exit: NodeExit): void {
     const wasStarting = this.#status === "starting";
     this.#process = null;
-    this.#owner.onExit(this, exit, this.#intent !== null);
+    this.#owner.onExit(this, exit, this.#intent !== null, wasStarting ? this.#lastFailure : null);
     this.#lineClosed();
     if (exit.signal === "SIGKILL" && this.#lastFailure === null) this.#setStatus("killed");
     else if (exit.code === 0 && !wasStarting && this.#lastFailure === null) this.#setStatus("stopped");

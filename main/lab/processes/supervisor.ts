@@ -333,11 +333,17 @@ export class Supervisor implements NodeOwner {
     this.#options.onMessage?.(message);
   }
 
-  onExit(node: ManagedNode, exit: NodeExit, expected: boolean): void {
+  onExit(node: ManagedNode, exit: NodeExit, expected: boolean, startFailure: string | null): void {
     const { recorder, backend } = this.#options;
     const life = node.life ?? starterOf(backend).newestLife(node.dataDir);
     if (life !== null) recorder.catchUp(node.id, life);
-    recorder.lab("exited", { node: node.id, code: exit.code, signal: exit.signal, expected });
+    recorder.lab("exited", {
+      node: node.id,
+      code: exit.code,
+      signal: exit.signal,
+      expected,
+      ...(startFailure !== null && { startFailure }),
+    });
     this.#options.onExit?.(node);
     if (!expected && exit.isReported !== true)
       this.#options.onNotice(node.diskFaults.length > 0 ? "info" : "warning", sentenceOf(node, exit));

@@ -30,7 +30,7 @@ function causesOf(eventLog: EventLog, { ended, harms, order }: Restart | Unfinis
 }
 
 function explainUnfinished(inquiry: Inquiry, attempt: UnfinishedStart): Draft {
-  const [{ eventLog }, { node, order, exit }] = [inquiry, attempt];
+  const [{ eventLog }, { node, order, exit, failure }] = [inquiry, attempt];
   const events = causesOf(eventLog, attempt);
   if (exit === undefined)
     return {
@@ -39,12 +39,17 @@ function explainUnfinished(inquiry: Inquiry, attempt: UnfinishedStart): Draft {
       sentences: inquiry.inTime(events.map((event) => inquiry.tell(event))),
     };
   const hasFailed = exitOf(exit)?.status === "failed";
+  const reason = failure === undefined ? [] : [reporting(`The error: ${failure}`, exit)];
   const full = diskFaultAt(eventLog, node, exit, ["full"]);
   const harms = [...describeHarms(attempt), ...(full ? [reporting("Its disk was full.", full)] : [])];
   return {
     question: `Why did ${node} not start?`,
     answer: hasFailed
-      ? [reporting(`The new process of ${node} ended with an error before it was ready.`, exit), ...harms]
+      ? [
+          reporting(`The new process of ${node} ended with an error before it was ready.`, exit),
+          ...harms,
+          ...reason,
+        ]
       : [reporting(`The new process of ${node} was ended before it was ready.`, exit)],
     sentences: inquiry.inTime([...events, full ?? [], exit].flat().map((event) => inquiry.tell(event))),
   };
@@ -78,20 +83,17 @@ function describeRestored({ start }: Restart, keyNoun: string | undefined): Sent
   return [reporting(`${count} ${keys > 1 ? "were" : "was"} restored.`, start)];
 }
 
+function describeHarm(act: RecordedEvent): string {
+  if (isLab(act, "wipe")) return "Its disk had been wiped.";
+  if (isLab(act, "old-disk")) return "Its disk had been replaced by an older copy.";
+  return detailOf(act, "disk")["power-cut"] ? "It had lost power." : "The lab had damaged its files.";
+}
+
 /** What a wipe or an old copy has replaced does not matter any more. */
 function describeHarms({ harms }: Restart | UnfinishedStart): Sentence[] {
-  const effective = harms.slice(
-    Math.max(
-      0,
-      harms.findLastIndex((act) => isLab(act, "wipe", "old-disk")),
-    ),
-  );
-  const wordsOf = (act: RecordedEvent) => {
-    if (isLab(act, "wipe")) return "Its disk had been wiped.";
-    if (isLab(act, "old-disk")) return "Its disk had been replaced by an older copy.";
-    return detailOf(act, "disk")["power-cut"] ? "It had lost power." : "The lab had damaged its files.";
-  };
-  return [...new Map(effective.map((act) => [wordsOf(act), act]))].map(([words, act]) =>
+  const replaced = harms.findLastIndex((act) => isLab(act, "wipe", "old-disk"));
+  const effective = harms.slice(Math.max(0, replaced));
+  return [...new Map(effective.map((act) => [describeHarm(act), act]))].map(([words, act]) =>
     reporting(words, act),
   );
 }

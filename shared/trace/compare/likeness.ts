@@ -47,6 +47,7 @@ const incidental = new Set([
   "address",
   "ms",
   "lines",
+  "startFailure",
   "held",
   "hash",
   "wall",

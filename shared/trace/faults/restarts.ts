@@ -48,6 +48,8 @@ export interface Restart extends Attempt {
 export interface UnfinishedStart extends Attempt {
   readonly order: RecordedEvent;
   readonly start: undefined;
+  /** The reason that the process gave for its end. */
+  readonly failure: string | undefined;
 }
 
 /** A start that reads its clock from the disk, or finds none there. A sketched node has neither disk nor address. */
@@ -104,7 +106,9 @@ export function restartOf(
   if (start === undefined || start.at > until) {
     const isKnown = previous === undefined ? !eventLog.isPart : loadsClock(previous);
     const hasFailed = attempt.exit !== undefined && eventLog.holds(attempt.exit.at);
-    return isOrder && (hasFailed || isKnown) ? { ...attempt, order: event, start: undefined } : null;
+    return isOrder && (hasFailed || isKnown)
+      ? { ...attempt, order: event, start: undefined, failure: detailOf(attempt.exit, "exited").startFailure }
+      : null;
   }
   const isFirst =
     previous === undefined && attempt.order === undefined && detailOf(start, "start").clock === "new";

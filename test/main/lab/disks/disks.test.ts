@@ -133,7 +133,7 @@ describe("a cluster whose disks are broken on purpose", () => {
     expect(failed).toMatchObject({ status: "failed", storage: { recovery: "strict" } });
     expect(failed.error).toMatch(/transaction/);
     expect((await accountOf(lab, "node-3 restarted")).answer).toBe(
-      "The new process of node-3 ended with an error before it was ready. The lab had damaged its files.",
+      `The new process of node-3 ended with an error before it was ready. The lab had damaged its files. The error: ${failed.error}`,
     );
     expect((await lab.call("undo", {})).undone).toMatch(/^Put .* of node-3 right$/);
     expect(await recordsOf("node-3")).toEqual(before);

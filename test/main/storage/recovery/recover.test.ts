@@ -14,7 +14,7 @@ import { MemorySnapshotStore } from "../../../../main/storage/snapshots/memory-s
 import { asNodeId } from "../../../../shared/ids.ts";
 import type { Module } from "../../../../shared/node/tables/module.ts";
 import { Schema } from "../../../../shared/node/tables/schema.ts";
-import { flip, flipInTransaction, removeFile } from "./damages.ts";
+import { flip, flipInTransaction, removeFile, tearLastAppend } from "./damages.ts";
 import {
   isToRebuild,
   refill,
@@ -264,5 +264,46 @@ describe("data that lacks a transaction", () => {
       start(disk, cause).log.close();
       expect(start(disk).tables.row("node", "self", "refill")).toEqual({ cause, lastPurge: 2 });
     }
+  });
+});
+
+describe("the facts of a start", () => {
+  it("have the snapshot, and the transactions after it", () => {
+    expect(start(written(10, [4])).recovery).toEqual({
+      replay: {
+        log: "file",
+        transactions: 6,
+        first: 5,
+        last: 10,
+        snapshot: { position: 4, rows: expect.any(Number) },
+      },
+    });
+  });
+
+  it("have a torn last append, which is no damage", () => {
+    const disk = written(10);
+    tearLastAppend(disk);
+    const { recovery: facts, position } = start(disk);
+    expect(facts).toEqual({
+      replay: {
+        log: "file",
+        transactions: position,
+        first: 1,
+        last: position,
+        tornBytes: expect.any(Number),
+      },
+    });
+  });
+
+  it.each([
+    ["truncate", { transactions: 5, last: 5 }, 4],
+    ["salvage", { transactions: 9, last: 10 }, 0],
+  ] as const)("have the lost transaction, and what %s has kept", (mode, kept, discarded) => {
+    const disk = written(10);
+    flipInTransaction(disk, 6);
+    expect(start(disk, mode).recovery).toEqual({
+      replay: { log: "file", first: 1, ...kept },
+      damage: { mode, lost: [{ first: 6, last: 6 }], discarded },
+    });
   });
 });

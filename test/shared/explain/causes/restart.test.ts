@@ -236,12 +236,13 @@ function simulated(text: string): readonly RecordedEvent[] {
   return simulate({ scenario, seed: 1, version: "", buggify: false, hasher: null }).record.events;
 }
 
+const putStep = (value: number) => `  - do: { put: { node: A, key: k, value: v${value} } }\n`;
+
 it("a member that is far behind gets a snapshot", () => {
-  const put = (value: number) => `  - do: { put: { node: A, key: k, value: v${value} } }\n`;
-  const puts = Array.from({ length: 20 }, (_, index) => put(index + 1)).join("");
+  const puts = Array.from({ length: 20 }, (_, index) => putStep(index + 1)).join("");
   const events =
     simulated(`cluster: { nodes: [A, B, C], replication: { consistency: strong, raft: { keptEntries: 4 } } }
-steps:\n${put(0)}  - { after: 200ms, do: { note: later } }\n  - do: { kill: C }\n  - { after: 2s, do: { note: later } }\n${puts}  - do: { restart: C }\n  - { after: 2s, do: { note: later } }`);
+steps:\n${putStep(0)}  - { after: 200ms, do: { note: later } }\n  - do: { kill: C }\n  - { after: 2s, do: { note: later } }\n${puts}  - do: { restart: C }\n  - { after: 2s, do: { note: later } }`);
   expect(stagesOf(events).at(-1)).toMatch(/^Caught up: .* The leader [AB] sent a snapshot up to entry \d+/);
 });
 
@@ -252,12 +253,27 @@ it.each([
   ],
   [
     "strict",
-    /^The new process of C ended with an error before it was ready\. The lab had damaged its files\.$/,
+    /^The new process of C ended with an error before it was ready\. The lab had damaged its files\. The error: node\.db is damaged/,
   ],
 ])("a damaged disk in the mode %s", (mode, words) => {
   const events = simulated(`cluster: { nodes: [A, B, C], storage: { recovery: ${mode} } }
 steps:\n  - do: { put: { node: A, key: k, value: v, w: 3 } }\n  - do: { disk: { node: C, rot: 1 } }\n  - do: { kill: C }\n  - do: { restart: C }\n  - { after: 2s, do: { note: later } }`);
   expect(told(events).answer).toMatch(words);
+});
+
+it("a commit that a power cut has torn is dropped", () => {
+  const events = simulated(`cluster: { nodes: [A, B, C] }
+steps:
+  - do: { disk: { node: C, slow: 100ms } }
+  - do: { put: { node: A, key: k, value: v, w: 2 } }
+  - { after: 10ms, do: { disk: { node: C, tear: true } } }
+  - do: { kill: C }
+  - do: { restart: C }
+  - { after: 500ms, do: { note: later } }`);
+  expect(stagesOf(events)[0]).toBe(
+    "Read its disk: Its last write was torn, and was dropped. It had never been acknowledged. No key was restored.",
+  );
+  expect(told(events, "lost its power").answer).toContain("after the power failure");
 });
 
 it("a register has a disk and a clock, and no membership", () => {

@@ -112,11 +112,12 @@ function missedOf(eventLog: EventLog, node: NodeId, key: Key, from: TimeMs, unti
   return { key, writes, fate: lacksIn(now).length > 0 ? "lacking" : "obsolete", hintedAt };
 }
 
+const isPurge = ({ event }: { event: RecordedEvent }) =>
+  event.name === "reaped" || fieldOf(event, "purged") === true;
+
 /** A replaced write is the latest again when its successor was lost with the disks that had it. */
 function latestIn(past: KeyPast): string[] {
   const [newest, histories] = [past.newest(), [...past.held.values()]];
-  const isPurge = ({ event }: { event: RecordedEvent }) =>
-    event.name === "reaped" || fieldOf(event, "purged") === true;
   if (histories.flat().some(isPurge)) return newest;
   const copies = histories.flatMap((history) => history.at(-1) ?? []);
   const isReplaced = (dot: string) =>
