@@ -43,11 +43,11 @@ export function shownKey(
   return { key, isStrong, owners, copies: known ?? copiesAt(eventLog, key, at, owners) };
 }
 
-/** For a version that the node holds at that moment: its version vector, tag, or term and index. */
+/** For a version at that moment: its version vector, tag, or term and index. */
 export const numbersAt =
-  (eventLog: EventLog, key: Key, node: NodeId, at: TimeMs | null) =>
+  (eventLog: EventLog, key: Key, at: TimeMs | null) =>
   (dot: string): string | null =>
-    readerOf(eventLog).numbersOf(eventLog, { key, dot, node, at });
+    readerOf(eventLog).numbersOf(eventLog, { key, dot, at });
 
 const recentMax = 8;
 

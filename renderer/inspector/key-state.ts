@@ -45,7 +45,7 @@ export function keyState(
       id: dot,
       text: contentText(contentOf(copies, dot)),
       tone: toneOf(dot),
-      numbers: numbersAt(eventLog, key, node, at)(dot),
+      numbers: numbersAt(eventLog, key, at)(dot),
     })),
     note:
       logged !== undefined

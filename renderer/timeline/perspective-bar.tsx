@@ -106,7 +106,7 @@ function Versions({ node, model }: Props) {
   const shown = useCopies(model, useShownKeys());
   if (!readerOf(eventLog).seesInside) return null;
   return shown.map(({ key, copies, owners }) => {
-    const chips = chipsOf(node, copies, owners, numbersAt(eventLog, key, node, cursor));
+    const chips = chipsOf(node, copies, owners, numbersAt(eventLog, key, cursor));
     // A hint for a version that the node holds too need not repeat its numbers.
     const own = chips.filter(({ keptFor }) => keptFor === undefined).map(({ numbers }) => numbers);
     return (

@@ -38,7 +38,7 @@ function Holdings({ node, status, shown }: ShownNode & { readonly shown: ShownKe
   const chips =
     shown === undefined
       ? []
-      : chipsOf(node, shown.copies, shown.owners, numbersAt(eventLog, shown.key, node, cursor));
+      : chipsOf(node, shown.copies, shown.owners, numbersAt(eventLog, shown.key, cursor));
   const [now, then] = shown?.isStrong === true ? ["has applied", "had applied"] : ["holds", "held then"];
   return (
     <>

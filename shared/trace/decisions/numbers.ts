@@ -2,7 +2,7 @@
  * The numbers that a node compares when a message arrives: a version vector, a tag, or a term and an index. Each kind of
  * node reads them from recorded values. What is shown at a moment does not depend on later events.
  */
-import type { Key, NodeId, TimeMs } from "../../ids.ts";
+import type { Key, TimeMs } from "../../ids.ts";
 import type { Content } from "../keys/versions.ts";
 
 /** One thing that a message carries, such as a version or a log entry. */
@@ -17,11 +17,10 @@ export interface Carried {
   readonly dot?: string;
 }
 
-/** A version as a node holds it at a moment. Null means the end of the event log. */
+/** A version at a moment. Null means the end of the event log. */
 export interface HeldVersion {
   readonly key: Key;
   /** Its name in `KeyCopies`. */
   readonly dot: string;
-  readonly node?: NodeId;
   readonly at: TimeMs | null;
 }

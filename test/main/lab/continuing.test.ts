@@ -135,7 +135,7 @@ it("ends the attempt when the lab closes, and does not repeat a resumed cluster"
     const eventLog = EventLog.of(await resumed.recorded());
     const writes = eventLog.all.filter((event) => detailOf(event, "stored").context !== undefined);
     const numbers = writes.map((event) =>
-      numbersAt(eventLog, event.key!, event.node, null)(detailOf(event, "stored").dot!),
+      numbersAt(eventLog, event.key!, null)(detailOf(event, "stored").dot!),
     );
     expect(numbers).toEqual([null, "{node-1: 1}"]);
   });

@@ -20,7 +20,7 @@ it.each(["old/0.1.0.lightcone", "../hunt/old/hunt/seed-1/session.lightcone"])(
     expect(stores.length).toBeGreaterThan(0);
     expect(decisionsOf(eventLog)).toEqual([]);
     for (const event of stores)
-      expect(numbersAt(eventLog, event.key!, event.node, null)(detailOf(event, "stored").dot!)).toBeNull();
+      expect(numbersAt(eventLog, event.key!, null)(detailOf(event, "stored").dot!)).toBeNull();
     const sends = eventLog.all.filter(({ type }) => type === "send");
     expect(sends.flatMap((send) => readerOf(eventLog).carriedBy(eventLog, send))).toEqual([]);
   },

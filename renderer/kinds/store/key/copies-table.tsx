@@ -74,12 +74,7 @@ function Row(props: {
           {versions.map(({ dot, at, event }) => (
             <li key={dot}>
               <VersionChip dot={dot} write={contentOf(copies, dot)} onClick={() => selectEvent(event)} />
-              <Numbers
-                keyName={props.keyName}
-                node={node}
-                dot={dot}
-                stored={copies.writes.get(dot)?.stored ?? event}
-              />
+              <Numbers keyName={props.keyName} dot={dot} stored={copies.writes.get(dot)?.stored ?? event} />
               <span className={styles["when"]}>
                 {copies.writes.has(dot) ? `${agoText(model.at - at)} ago` : "age not known"}
               </span>
@@ -95,16 +90,11 @@ function Row(props: {
 }
 
 /** What replicas compare: the stamp of the event `stored`, or else a version vector. */
-function Numbers(props: {
-  readonly keyName: string;
-  readonly node: NodeId;
-  readonly dot: string;
-  readonly stored: number;
-}) {
-  const { keyName, node, dot, stored } = props;
+function Numbers(props: { readonly keyName: string; readonly dot: string; readonly stored: number }) {
+  const { keyName, dot, stored } = props;
   const text = useLab(({ eventLog, cursor }) => {
     const stamp = stampStored(eventLog.event(stored));
-    return stamp === null ? numbersAt(eventLog, asKey(keyName), node, cursor)(dot) : `stamp ${stamp}`;
+    return stamp === null ? numbersAt(eventLog, asKey(keyName), cursor)(dot) : `stamp ${stamp}`;
   });
   return text !== null && <span className={styles["when"]}>{text}</span>;
 }

@@ -63,7 +63,7 @@ function bandNeeds(story: Story): Need[] {
   };
   const numbered = new Set<ValueBand>();
   let left = numbersLengthMax;
-  for (const band of firstBands(story, story.bands).reverse()) {
+  for (const band of firstBands(story, story.bands).toReversed()) {
     left -= Math.max(...band.values.map(numbersLength));
     if (left >= 0) numbered.add(band);
   }

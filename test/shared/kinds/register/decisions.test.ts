@@ -139,7 +139,7 @@ function isTrue(decision: Decision, step: Step, heard: ReadonlyMap<string, Tag>)
 }
 
 /** A node stores what arrives exactly if the tag on the message is higher than the tag on its own copy. */
-function followsFromChips({ eventLog, events, before, after, node }: Step): boolean {
+function followsFromChips({ eventLog, events, before, after }: Step): boolean {
   const [reader, { key, message }] = [readerOf(eventLog), events.find(({ type }) => type === "receive")!];
   const own = before.rows.get(key!);
   const held =
@@ -147,7 +147,6 @@ function followsFromChips({ eventLog, events, before, after, node }: Step): bool
     reader.numbersOf(eventLog, {
       key: key!,
       dot: `${own.counter}:${own.writer}`,
-      node: node as never,
       at: null,
     });
   const [chip] = reader.carriedBy(eventLog, eventLog.send(message!)!);

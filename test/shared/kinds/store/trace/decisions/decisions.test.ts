@@ -100,7 +100,7 @@ it("counts nothing where the past of the key is not known", async () => {
   const from = events.find(({ request }) => request === writes[2]!.request)!.id;
   const part = new EventLog({ from, first: events[0]!.at, lanes: {}, lasting: [events[0]!] });
   part.append(events.filter(({ id }) => id >= from));
-  const numbersInPart = () => numbersAt(part, asKey("cart"), writes[2]!.node, null)(eggs!);
+  const numbersInPart = () => numbersAt(part, asKey("cart"), null)(eggs!);
   expect(numbersInPart()).toBeNull();
   addEarlierEvents(
     part,

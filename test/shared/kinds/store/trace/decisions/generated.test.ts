@@ -16,9 +16,7 @@ const sessionOf = (seed: number) => (seed === 1 ? (first ??= playGenerated(1)) :
 function shownAt(eventLog: EventLog, past: readonly RecordedEvent[], at: number) {
   const stores = past.filter(({ name }) => name === "stored");
   return {
-    numbers: stores.map((event) =>
-      numbersAt(eventLog, event.key!, event.node, at)(detailOf(event, "stored").dot!),
-    ),
+    numbers: stores.map((event) => numbersAt(eventLog, event.key!, at)(detailOf(event, "stored").dot!)),
     decisions: past.filter(({ op }) => op !== "membership").map((event) => decisionsAt(eventLog, event)),
   };
 }
@@ -60,7 +58,7 @@ const arrivalOf = ({ node, at }: RecordedEvent) => at + 700 * Number(/\d+/.exec(
 const numbersIn = (eventLog: EventLog) =>
   eventLog.all
     .filter(({ name }) => name === "stored")
-    .map((event) => numbersAt(eventLog, event.key!, event.node, event.at)(detailOf(event, "stored").dot!));
+    .map((event) => numbersAt(eventLog, event.key!, event.at)(detailOf(event, "stored").dot!));
 
 it("shows the same numbers when the events of each node arrive with a delay of their own", async () => {
   const [events] = await sessionOf(1);

@@ -58,7 +58,7 @@ function judgeConflict(
   const has = each.step.after.keys.get(key!)?.versions ?? [];
   if (comparison === undefined) each.count("conflicts without a table");
   if (!isOnlyMerge(each, key!)) return;
-  const hasLabels = has.every((version) => numbersAt(each.eventLog, key!, node, at)(dotOf(version)) !== null);
+  const hasLabels = has.every((version) => numbersAt(each.eventLog, key!, at)(dotOf(version)) !== null);
   if (!hasLabels && comparison === undefined) return;
   each.expectEqual("comparison's rows", comparison?.rows.length, Math.min(has.length, 6));
   const keeps = ` ${node} keeps ${has.length === 2 ? "both" : `all ${has.length}`}.`;
@@ -67,7 +67,7 @@ function judgeConflict(
 
 function judgeComparison({ eventLog, step, count, expectEqual }: Case, comparison: Comparison): void {
   const { key, title, conclusion } = comparison;
-  const { node, at } = step.events[0]!;
+  const { at } = step.events[0]!;
   const [had = [], has = []] = [step.before, step.after].map(({ keys }) => keys.get(key)?.versions);
   const rows = comparison.rows.map((row) => ({ ...row, numbers: parseRow(comparison, row) }));
   const isRaw = title.startsWith("Raw counters");
@@ -85,7 +85,7 @@ function judgeComparison({ eventLog, step, count, expectEqual }: Case, compariso
     const version = [...had, ...has].find((one) => dotOf(one) === dot);
     if (version !== undefined && value !== "not known")
       expectEqual("comparison's value", value, version.value ?? "deleted");
-    const label = numbersAt(eventLog, key, node, at)(dot!);
+    const label = numbersAt(eventLog, key, at)(dot!);
     expectEqual("comparison's label", label && parseNumbers(label), isRaw ? null : numbers);
     if (numbers.kind !== "vector" || rows.length > 2) continue;
     const framed = comparison.columns.filter((_, index) => cells[index]!.isDecisive).flatMap(Object.values);

@@ -118,10 +118,10 @@ function judgeCard(
   got: readonly Version[],
   has: readonly Version[],
 ): void {
-  const { node, at, message } = step.events.find(({ type }) => type === "receive")!;
+  const { at, message } = step.events.find(({ type }) => type === "receive")!;
   const shown = [...had, ...without(got, had)].map((version) => ({
     version,
-    text: numbersAt(eventLog, key, node, at)(formatDot(version.dot)),
+    text: numbersAt(eventLog, key, at)(formatDot(version.dot)),
   }));
   const card = messageChips(eventLog, { messageId: message! }, undefined, at);
   const first = card.findIndex(({ text }) => text.startsWith(`${key} = `) || text.startsWith(`${key}: `));
@@ -218,7 +218,7 @@ function judgeCounting({ eventLog, step, expectEqual }: Case, writeCounts: Map<s
     const own = without(versionsIn(step.after, key), versionsIn(step.before, key)).findLast(
       ({ dot }) => dot.node === node,
     );
-    const text = own && numbersAt(eventLog, key, node, at)(formatDot(own.dot));
+    const text = own && numbersAt(eventLog, key, at)(formatDot(own.dot));
     if (!text?.includes("{")) continue;
     const numbers = parseNumbers(text);
     expectEqual(

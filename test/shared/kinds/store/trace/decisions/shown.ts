@@ -32,7 +32,7 @@ export function shownIn(eventLog: EventLog) {
   const shown = shownKey(eventLog, modelAt(eventLog, null), null, { key, isStrong: false });
   const decisions = decisionsOf(eventLog);
   const holdingsOf = (node: NodeId) =>
-    chipsOf(node, shown.copies, shown.owners, numbersAt(eventLog, key, node, null));
+    chipsOf(node, shown.copies, shown.owners, numbersAt(eventLog, key, null));
   return {
     replicas: eventLog.lanes.map((node) => chipsText(holdingsOf(node))),
     cards: waitingAt(eventLog, null).map(

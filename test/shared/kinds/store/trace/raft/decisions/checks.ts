@@ -326,11 +326,11 @@ function followsFromChips({ step, before, after, got, sent }: Turn): boolean | n
 /** A replica's chip has the index and the term of the entry that the member has applied. */
 function* wrongVersionChips({ step, before, after }: Turn, group: number): Iterable<string> {
   const { eventLog, events } = step;
-  for (const { name, detail, id, node } of events) {
+  for (const { name, detail, id } of events) {
     if (name !== "raft-apply" || detail!["group"] !== group) continue;
     const index = detail!["index"] as number;
     const [key] = detail!["keys"] as never[];
-    const shown = readerOf(eventLog).numbersOf(eventLog, { key: key!, dot: String(id), node, at: null });
+    const shown = readerOf(eventLog).numbersOf(eventLog, { key: key!, dot: String(id), at: null });
     const term = termAt(after, index) ?? termAt(before, index);
     if (shown !== null && term !== undefined && !same(numbersIn(shown), [index, term])) yield shown;
   }
