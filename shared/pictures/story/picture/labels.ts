@@ -45,7 +45,7 @@ export const widthOf = (lines: readonly Line[], measure: Measure): number =>
 
 const withoutSuffix = (label: Label): Label =>
   label.lines.some(({ suffix }) => suffix !== undefined)
-    ? { ...label, lines: label.lines.map(({ suffix: _, ...line }) => line) }
+    ? { ...label, lines: label.lines.map((line) => ({ ...line, suffix: undefined })) }
     : label;
 
 /** The top left corners at which a label of this size may stand, the best one first. */

@@ -8,6 +8,7 @@ const real = useSimulatedWindow(5, { width: 1440, height: 900 });
 const inspector = () => real.panel("inspector").getByRole("article");
 const heading = (name: string | RegExp) => inspector().getByRole("heading", { name, level: 2 }).waitFor();
 const texts = () => pictureOf(real.page).locator("text").allTextContents();
+const numbers = async () => (await texts()).filter((text) => /^[{⟨]/.test(text));
 const xOf = async (text: string) => (await writeOf(real.page, text).boundingBox())!.x;
 
 beforeEach(() => writeOnBothSides(real.page));
@@ -71,7 +72,6 @@ it("zooms at the pointer, pans, and returns to the present", async () => {
 });
 
 it("shows version vectors, the clock of every mark, or neither", async () => {
-  const numbers = async () => (await texts()).filter((text) => /^[{⟨]/.test(text));
   const choose = (name: string) => real.page.getByRole("radio", { name, exact: true }).click();
   await real.page.keyboard.press("Escape");
   await expect.poll(numbers).toEqual(expect.arrayContaining(["{node-1: 2}", "{node-1: 1, node-5: 1}"]));

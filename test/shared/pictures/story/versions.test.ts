@@ -51,6 +51,11 @@ function numbered(story: Story, size = wide): string[] {
     );
 }
 
+const numbersIn = (story: Story) =>
+  textsIn(drawn(story, {}, undefined, wide).shapes)
+    .map(({ text }) => text)
+    .filter((text) => /[⟨{]/.test(text));
+
 describe("a conflict", () => {
   const eventLog = run(quorums, conflict);
 
@@ -65,10 +70,6 @@ describe("a conflict", () => {
   });
 
   it("shows the vector clock of every mark instead, or no numbers at all", () => {
-    const numbersIn = (story: Story) =>
-      textsIn(drawn(story, {}, undefined, wide).shapes)
-        .map(({ text }) => text)
-        .filter((text) => /[⟨{]/.test(text));
     const story = storyWith(eventLog, "events");
     const clocks = story.marks.map(({ clock }) => `⟨${story.nodes.map((node) => clock[node] ?? 0).join()}⟩`);
     expect(numbersIn(story).sort()).toEqual(clocks.sort());

@@ -117,7 +117,7 @@ function compareStamps(
     order === 0
       ? `The timestamps are equal, so the names of the writers decide: ${event.node} ${action}.`
       : `The ${winner!.role} version has the later timestamp, so ${event.node} ${action}.`;
-  const hasTicks = [lower!, higher!].some(({ tick = 0 }) => tick > 0);
+  const hasTicks = [lower!, higher!].some(({ tick }) => tick > 0);
   return comparisonOf(scene, table, [reason, ...(hasTicks ? [hybridClockNote] : [])]);
 }
 
