@@ -63,7 +63,7 @@ export function* recoveryFalsehoods(
     const restart = start && restartOf(eventLog, start);
     const found = machine.isUp
       ? restart?.start && [
-          ...ofPresent(eventLog, restart, now),
+          ...ofPresent(eventLog, restart, now, before?.after ?? 0),
           ...(before?.machines.get(node)?.isUp === false && start!.id > before.after
             ? ofStart(eventLog, restart, before, now)
             : []),
@@ -121,15 +121,27 @@ function* ofStart(eventLog: EventLog, restart: Restart, before: Reading, now: Re
   }
 }
 
-function* ofPresent(eventLog: EventLog, restart: Restart, { machines }: Reading): Generator<string> {
+/** `since`: the last event before this step. */
+function* ofPresent(
+  eventLog: EventLog,
+  restart: Restart,
+  { machines }: Reading,
+  since: number,
+): Generator<string> {
   const { node, start } = restart;
   const own = machines.get(node)!;
   for (const { key, writes, fate, hintedAt } of catchUpOf(eventLog, restart).missed) {
     const state = own.keys.get(key);
     const hasAll = writes.every(({ dot }) => hasSeen(state, dot));
     if (fate === "lacking" && hasAll) yield `does not lack ${key}`;
-    // A key may be purged or cleaned up later, and a write may lose under last-write-wins.
-    if (typeof fate !== "string" && !hasAll && state !== undefined && key !== "clock")
+    // A purge or a cleanup makes the node forget what it had got, and a write may lose under last-write-wins.
+    if (
+      typeof fate !== "string" &&
+      fate.event.id > since &&
+      !hasAll &&
+      state !== undefined &&
+      key !== "clock"
+    )
       yield `has not got ${key}`;
     for (const holder of hintedAt)
       if (!machines.get(holder)?.hints.some((hint) => hint.key === key && hint.target === node))
