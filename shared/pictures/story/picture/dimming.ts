@@ -1,6 +1,7 @@
 /** Dims the parts of a story that lie outside the causal past of the node whose perspective is shown. */
 import type { Shape } from "../../drawing/shapes.ts";
 import type { LanePlace } from "../perspective.ts";
+import type { Line } from "./labels.ts";
 import type { Sheet } from "./sheet.ts";
 
 const opacity = 0.28;
@@ -40,7 +41,11 @@ const dimmed = (shape: Shape): Shape[] => [
 ];
 
 /** Words stay legible. */
-const paler = <Line>(line: Line): Line => ({ ...line, opacity: opacity * 1.6 });
+const paler = <Run extends Line>(line: Run): Run => ({
+  ...line,
+  opacity: opacity * 1.6,
+  ...(line.suffix && { suffix: paler(line.suffix) }),
+});
 
 /** The place at which a band or a role begins. */
 export const beginningOf = ({

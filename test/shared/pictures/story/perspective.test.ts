@@ -38,7 +38,9 @@ function checkPasts(session: Session): void {
       );
       if (reached.size > 0 && reached.size < story.marks.length) partial += 1;
 
-      const { layers, ways } = sceneOf({ ...given, past }).picture;
+      const { layers, ways, labels } = sceneOf({ ...given, past }).picture;
+      for (const line of labels.flatMap(({ label }) => label.lines))
+        expect(line.suffix ?? line).toMatchObject("opacity" in line ? { opacity: line.opacity } : {});
       const shapes = layers.flat();
       for (const shape of shapes)
         if (shape.kind === "circle" && shape.target?.kind === "event" && shape.fill === undefined) {
