@@ -68,7 +68,9 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
         <Button onClick={() => showSteps(explanation)}>List the steps</Button>
       )}
       {explanation !== null && explanation.list === undefined && explanation.sentences.length > 1 && (
-        <Button onClick={() => showSteps(explanation)}>All {explanation.sentences.length} steps</Button>
+        <Button onClick={() => showSteps(explanation)}>
+          {explanation.stages === undefined ? `All ${explanation.sentences.length} steps` : "Show the events"}
+        </Button>
       )}
       {followUp !== null && <Button onClick={followUp.run}>{followUp.label}</Button>}
       {canTry && <Button onClick={() => runCommand("experiment.new")}>Try other settings…</Button>}
