@@ -115,27 +115,29 @@ function movedLines(topic: ChangeTopic, isCountable: boolean): Line[] {
 const changeSentence = (topic: ChangeTopic) => describeChange(topic, topic.change.isPreview);
 
 /** "node-4 holds a hint for node-1". The small ring names the targets of several holders beside their discs. */
-function describeHints(hints: KeyTopic["hints"], down: RingSubject["down"], isBrief: boolean): string {
+function describeHints({ steps, hints }: KeyTopic, down: RingSubject["down"], isBrief: boolean): string {
   const held = [...Map.groupBy(hints, ({ holder }) => holder)].map(
     ([holder, own]) =>
       `${holder}${down.has(holder) ? ` (${statusLabel(down.get(holder)!)})` : ""} holds ${own.length === 1 ? "a hint" : "hints"} for ${nodesLabel(own.map(({ target }) => target))}`,
   );
   if (!isBrief || held.length === 1) return held.join("; ");
   const holders = [...new Set(hints.map(({ holder }) => holder))];
+  const replicas = ownersOn(steps).filter((node) => holders.includes(node)).length;
+  const noun = replicas === 0 ? "Fallback nodes" : replicas === holders.length ? "Replicas" : "Nodes";
   return holders.length > ownersNamedMax
-    ? `${holders.length} fallback nodes hold hints`
-    : `Fallback nodes ${holders.map(shortName).join(", ")} hold hints`;
+    ? `${holders.length} ${noun.toLowerCase()} hold hints`
+    : `${noun} ${holders.map(shortName).join(", ")} hold hints`;
 }
 
 /** Which owners do not run, and who holds hints. Null when there is nothing to say. */
-function troubleOf({ steps, hints }: KeyTopic, down: RingSubject["down"], isBrief = false): string | null {
-  const absent = ownersOn(steps).filter((node) => down.has(node));
+function troubleOf(topic: KeyTopic, down: RingSubject["down"], isBrief = false): string | null {
+  const absent = ownersOn(topic.steps).filter((node) => down.has(node));
   const status = down.get(absent[0] ?? "");
   const parts = [
     absent.length === 1 &&
       `Replica ${absent[0]} is ${status === "failed" || status === "leave failed" ? "down" : status}`,
     absent.length > 1 && `Replicas down: ${nodesLabel(absent)}`,
-    hints.length > 0 && describeHints(hints, down, isBrief),
+    topic.hints.length > 0 && describeHints(topic, down, isBrief),
   ].filter((part) => part !== false);
   return parts.length === 0 ? null : parts.slice(isBrief ? -1 : 0).join("; ");
 }

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { distance, type Point } from "../../../../../renderer/cluster/geometry.ts";
-import { walk } from "../../../../../shared/kinds/store/ring/arcs.ts";
+import { ownersOn, walk } from "../../../../../shared/kinds/store/ring/arcs.ts";
 import { keysToCount } from "../../../../../renderer/kinds/store/ring/preview.ts";
 import { sceneOf } from "../../../../../renderer/kinds/store/ring/scene.ts";
 import { type RingSubject, changeTopic } from "../../../../../renderer/kinds/store/ring/subject.ts";
@@ -242,6 +242,19 @@ it("pairs each holder of a hint with its owner", () => {
     { holder: "node-4", target: "node-1" },
   ];
   const subject = { ...plain, topic: { ...plain.topic, hints } };
-  expect(captionOf(subject)).toBe("Fallback nodes 1, 4 hold hints");
   expect(headlineOf(subject)[1]).toBe("node-1 holds a hint for node-5; node-4 holds a hint for node-1.");
+});
+
+it("calls the holders of hints fallback nodes only if none is a replica", () => {
+  const ring = numbered(5, 8);
+  const replicas = ownersOn(walk(ring.points, ring.position(asKey("lunch")), 3));
+  const others = ring.nodes.filter((node) => !replicas.includes(node));
+  for (const [noun, holders] of [
+    ["Fallback nodes", others],
+    ["Replicas", replicas],
+    ["Nodes", [replicas[0]!, others[0]!]],
+  ] as const)
+    expect(captionOf(walking(ring, "lunch", 3, holders))).toBe(
+      `${noun} ${holders.map((node) => node.at(-1)).join(", ")} hold hints`,
+    );
 });
