@@ -29,10 +29,16 @@ export function agoText(ms: number): string {
 
 const two = (value: number) => String(value).padStart(2, "0");
 
-/** "3:49": a moment of a session to the second, for lists. With one digit, "3:49.2". It is never rounded up. */
+/**
+ * "3:49": a moment of a session to the second, for lists. With one digit, "3:49.2". It is truncated, so that both name the
+ * same second. From three digits on it is rounded, like the time of the cursor and of an event.
+ */
 export function minutesText(ms: number, digits = 0): string {
   const scale = 10 ** digits;
-  const units = Math.max(0, Math.floor((ms * scale) / 1000));
+  const units = Math.max(
+    0,
+    digits < 3 ? Math.floor((ms * scale) / 1000) : Math.round(Number((ms / 1000).toFixed(digits)) * scale),
+  );
   const seconds = Math.floor(units / scale);
   const decimals = digits === 0 ? "" : `.${String(units % scale).padStart(digits, "0")}`;
   return `${Math.floor(seconds / 60)}:${two(seconds % 60)}${decimals}`;

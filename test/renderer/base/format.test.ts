@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { bytesText, elapsed, groupedCount, plural } from "../../../renderer/base/format.ts";
+import { bytesText, elapsed, groupedCount, minutesText, plural } from "../../../renderer/base/format.ts";
 
 it("writes sizes, counts and times for people", () => {
   expect(bytesText(12)).toBe("12 B");
@@ -11,4 +11,15 @@ it("writes sizes, counts and times for people", () => {
   expect(elapsed(0, 1)).toBe("0.000 s");
   expect(elapsed(62_345, 1)).toBe("1:02.345");
   expect(elapsed(7_865_120, 1)).toBe("2:11:05.120");
+});
+
+it("rounds milliseconds as the cursor does, and keeps coarser times in their second", () => {
+  for (const ms of [892.4, 892.5, 892.6, 999.6, 1_000.5])
+    expect(minutesText(ms, 3)).toBe(`0:0${elapsed(ms, 1).replace(" s", "")}`);
+  expect([0, 1, 2, 3].map((digits) => minutesText(59_999.6, digits))).toEqual([
+    "0:59",
+    "0:59.9",
+    "0:59.99",
+    "1:00.000",
+  ]);
 });

@@ -41,8 +41,10 @@ describe("the time axis", () => {
         for (const x of ticks) {
           const { at } = story.columns.find((column) => px(column.x) === x)!;
           const [ms, stepMs] = read(labelAt(x)!.text);
-          expect(Math.abs(at - eventLog.first - ms - stepMs / 2)).toBeLessThanOrEqual(stepMs / 2 + 1e-6);
-          expect(labelAt(x)!.text.split(".")[0]).toBe(minutesText(at - eventLog.first));
+          const isRounded = stepMs <= 1;
+          const middle = isRounded ? ms : ms + stepMs / 2;
+          expect(Math.abs(at - eventLog.first - middle)).toBeLessThanOrEqual(stepMs / 2 + 1e-6);
+          if (!isRounded) expect(labelAt(x)!.text.split(".")[0]).toBe(minutesText(at - eventLog.first));
           tickCount += 1;
         }
         for (const [index, after] of story.columns.slice(1).entries()) {
