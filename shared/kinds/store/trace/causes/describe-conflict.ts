@@ -18,11 +18,15 @@ import { describeKeptAway } from "./kept-away.ts";
 import { keyStoryOf } from "./key-story.ts";
 import { detailOf } from "../../../../events/typed.ts";
 
-/** `outcome`: what follows if the first side of the proof is discarded. Without it, both versions stay. */
+/**
+ * `outcome`: what follows if the first side of the proof is discarded. Without it, the versions stay. `siblings`: their
+ * number, of which the proof is about two.
+ */
 export function describeConflict(
   inquiry: Inquiry,
   proof: ConflictProof,
   outcome?: Sentence,
+  siblings = 2,
 ): { answer: Sentence[]; sentences: Sentence[] } {
   const { eventLog } = inquiry;
   const [first, second] = proof.sides.toSorted(
@@ -61,12 +65,16 @@ export function describeConflict(
           after: a!.id,
           before: blamed.reading.id,
         });
-  const bothStay = claiming(
-    `Neither ${version} nor ${describeBeside(second.write, first.write)} replaces the other. So both stay, until a write that knows of both replaces them.`,
+  const other = describeBeside(second.write, first.write);
+  const staying = claiming(
+    siblings > 2
+      ? `No version replaces another. So all ${siblings} stay, until a write that knows of them replaces them.`
+      : `Neither ${version} nor ${other} replaces the other. So both stay, until a write that knows of both replaces them.`,
     ...unseen,
   );
+  const pair = siblings > 2 ? [remark(`Consider ${version} and ${other}.`)] : [];
   return {
-    answer: [cause, ...keptAway.answer, outcome ?? bothStay],
+    answer: [...pair, cause, ...keptAway.answer, outcome ?? staying],
     sentences: inquiry.inTime([
       ...reasonSentences(inquiry, second, a!),
       ...reasonSentences(inquiry, first, b!),
@@ -148,7 +156,7 @@ function reasonSentences(inquiry: Inquiry, { write, blindness }: Side, other: Re
 }
 
 /** A write that was forwarded has two steps: where the client asked, and where it was stored first. */
-function writeSentences({ eventLog }: Inquiry, key: string, write: Write, more: Sentence): Sentence[] {
+export function writeSentences({ eventLog }: Inquiry, key: string, write: Write, more: Sentence): Sentence[] {
   const asked = eventLog.event(write.request ?? 0);
   const stored = eventLog.event(write.stored);
   const claims = writeClaims(write, key);
