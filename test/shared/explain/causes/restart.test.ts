@@ -285,3 +285,50 @@ steps:\n  - do: { put: { node: A, key: k, value: v } }\n  - { after: 100ms, do: 
   ]);
   expect(told(events, "killed")).toBeNull();
 });
+
+it("a later write to one of several keys is told apart from the rest", async () => {
+  const lab = await withMissedWrite({ hints: false });
+  await lab.call("data.put", { node: "node-1", key: "list", value: "eggs" });
+  await restarted(lab);
+  await lab.call("data.put", { node: "node-1", key: "cart", value: "tea" });
+  await lab.pass(500);
+  expect(stagesOf(lab.recorded())[3]).toContain(
+    "A later write to 1 key replaced the version that it had missed. It still lacks list = eggs.",
+  );
+});
+
+it.each([
+  ["resume", "node-3 saw it alive T after its start. node-3 was paused meanwhile."],
+  ["wait", "node-3 has not seen it alive yet. node-3 is paused."],
+])("a paused peer is named, if the next step is to %s", async (next, words) => {
+  const lab = await withMissedWrite();
+  await lab.call("node.pause", { node: "node-3" });
+  await restarted(lab);
+  if (next === "resume") await lab.call("node.resume", { node: "node-3" });
+  await lab.pass(500);
+  expect(stagesOf(lab.recorded())[2]).toContain(`node-1 saw it alive T after its start. ${words}`);
+});
+
+it("a peer that went down before it saw the node is named", async () => {
+  const lab = await withMissedWrite();
+  await lab.call("partition.make", { kind: "isolate", node: "node-3" });
+  await restarted(lab);
+  await lab.call("node.kill", { node: "node-3" });
+  await lab.pass(100);
+  expect(stagesOf(lab.recorded())[2]).toContain("node-3 is down.");
+});
+
+it("an uncommitted entry that the leader overwrites is named", () => {
+  const events = simulated(`cluster: { nodes: [A, B, C], replication: { consistency: strong } }
+steps:
+  - do: { transfer: { to: A } }
+  - { when: { leader: A }, do: [{ put: { node: A, key: k, value: one } }, { isolate: A }] }
+  - { background: true, do: { put: { node: A, key: k, value: doomed } } }
+  - { after: 100ms, do: [{ kill: A }, { heal: all }] }
+  - { when: { leader: [B, C] }, do: { note: elected } }
+  - { after: 1s, do: { restart: A } }
+  - { after: 1s, do: { note: later } }`);
+  expect(stagesOf(events).at(-1)).toMatch(
+    /^Caught up: .* A discarded its own uncommitted entry \d+ \(doomed\), which conflicted with the leader's log\.$/,
+  );
+});

@@ -18,6 +18,8 @@ import { holderOf } from "../../../../trace/keys/holdings.ts";
 import { type Detection, detectionOf, type Peer, type Rejoin } from "../recovery/membership.ts";
 
 const namedMax = 4;
+/** Peers that see a node alive so much later than the first peer get a sentence of their own. */
+const lateMs = 1_000;
 
 const names = (peers: readonly { readonly node: NodeId }[]): string =>
   peers.length > namedMax ? `${peers.length} peers` : nodeList(peers.map(({ node }) => node));
@@ -145,11 +147,14 @@ export function rejoinStage(
   const faults = [...new Set(blocked.flatMap((peer) => eventOf(eventLog, peer.blocked!.event) ?? []))];
   const sentences = describeBeliefs(node, peers, peers.length);
   if (peers.length === 0) sentences.push(reporting("At its start, no running peer knew it.", start));
-  const [first, last] = [returns[0], returns.at(-1)];
-  if (last !== undefined) {
-    const who = returns.length === peers.length && returns.length > 1 ? "They" : names(returns);
-    const when = after(eventLog, start, last, "its start", returns.length > 1 ? "at most " : "");
-    sentences.push(believing(`${who} saw it alive${when || " again"}.`, node, "alive", returns));
+  const [first] = returns;
+  if (first !== undefined) {
+    const isTimed = handPeriod(eventLog, start, returns.at(-1)!) === undefined;
+    for (const same of Map.groupBy(returns, ({ at }) => isTimed && at - first.at > lateMs).values()) {
+      const who = same.length === peers.length && same.length > 1 ? "They" : names(same);
+      const when = after(eventLog, start, same.at(-1)!, "its start", same.length > 1 ? "at most " : "");
+      sentences.push(believing(`${who} saw it alive${when || " again"}.`, node, "alive", same));
+    }
   } else if (contact !== undefined)
     sentences.push(
       reporting(
@@ -171,6 +176,16 @@ export function rejoinStage(
           : `${names(waiting)} ${waiting.length === 1 ? "has" : "have"} not seen it alive yet.`,
       ),
     );
+  const outages = (contact === undefined ? peers : doubting).flatMap(({ node: peer, seen, outage }) => {
+    const event = outage && eventOf(eventLog, outage.event);
+    if (!outage || !event) return [];
+    return { node: peer, event, kind: outage.kind, isStill: outage.lasts && !seen && !isOver };
+  });
+  for (const same of Map.groupBy(outages, ({ kind, isStill }) => `${kind} ${isStill}`).values()) {
+    const [{ event, kind, isStill }, isOne] = [same[0]!, same.length === 1];
+    const state = isStill ? `${isOne ? "is" : "are"} ${kind}` : `${isOne ? "was" : "were"} ${kind} meanwhile`;
+    sentences.push(reporting(`${names(same)} ${state}.`, event));
+  }
   if (faults[0] !== undefined) {
     const isStill = apart.length > 0 && !isOver;
     const named = isStill ? apart : blocked;
@@ -195,6 +210,6 @@ export function rejoinStage(
           : "Has not rejoined yet",
     isTrouble: isPartial || !isDone,
     sentences,
-    events: [...faults, ...(first ? [first] : [])],
+    events: [...faults, ...outages.slice(0, namedMax).map(({ event }) => event), ...(first ? [first] : [])],
   };
 }

@@ -9,6 +9,7 @@ import { listed } from "../../../../text/listed.ts";
 import { counted, truncated } from "../../../../text/phrases.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { eventsSince, isExcerpt, type Restart } from "../../../../trace/faults/restarts.ts";
+import { describeSpan } from "../raft/decisions/wording.ts";
 import { describeEntries, formatIndex, numberIn } from "../raft/state.ts";
 import { type CatchUp, catchUpOf, type Delivery, type MissedKey } from "../recovery/catch-up.ts";
 import { rejoinOf } from "../recovery/membership.ts";
@@ -42,6 +43,7 @@ export function explainStoreRestart(inquiry: Inquiry, restart: Restart): Restart
   const rejoined = rejoin === null ? [] : [rejoinStage(inquiry, restart, rejoin)];
   const gains = [
     ...deliveriesIn(catchUp).map(({ event }) => event),
+    ...groups.flatMap(({ overwritten }) => overwritten.map(({ event }) => event)),
     ...groups.flatMap(({ reached }) => reached ?? []),
   ];
   return {
@@ -80,6 +82,7 @@ function catchUpStage(
     ...describeKeys(restart, catchUp, keyNounOf(groups)),
     ...(resync ? describeResync(resync, isOver) : []),
     ...describeGroups(restart, groups),
+    ...describeOverwritten(groups),
     ...(isComplete
       ? []
       : [remark("The recording lacks some versions that the replicas held, so it may have lacked more.")]),
@@ -182,13 +185,16 @@ function describeDelivery(
 ): string {
   const senders = same.flatMap(({ from }) => from ?? []);
   const from = senders.length > 0 ? ` from ${nodeList(senders)}` : "";
+  const [later, versions] = same.length === 1 ? ["A later write", "version"] : ["Later writes", "versions"];
   return {
     hint: `Hinted handoff${from} delivered ${what}.`,
     "read repair": `Read repair delivered ${what}.`,
     comparison: `Anti-entropy${from.replace("from", "with")} delivered ${what}.`,
     handover: `${isResync ? "A resync" : "Rebalancing"}${from} delivered ${what}.`,
     write: `Replication that was still in flight delivered ${what}.`,
-    "later write": `${same.length === 1 ? "A later write" : "Later writes"} replaced ${isAll ? what : `those of ${what}`}.`,
+    "later write": isAll
+      ? `${later} replaced ${what}.`
+      : `${later} to ${what} replaced the ${versions} that it had missed.`,
     "own rows": `It took ${what} back from the rows that it had held back.`,
     other: `A peer sent ${what} on another occasion, such as a purge of tombstones.`,
   }[same[0]!.by];
@@ -228,6 +234,20 @@ function describeGroups({ start, isOver }: Restart, groups: readonly GroupCatchU
   });
   const more = behind.length - named.length;
   return more > 0 ? [...sentences, remark(`It was behind in ${counted(more, "more group")}.`)] : sentences;
+}
+
+function describeOverwritten(groups: readonly GroupCatchUp[]): Sentence[] {
+  const all = groups.flatMap(({ group, overwritten }) =>
+    overwritten.map(({ entries, event }) =>
+      reporting(
+        `${event.node} discarded its own uncommitted ${describeSpan(entries)}${groups.length > 1 ? ` in group ${group}` : ""}, which conflicted with the leader's log.`,
+        event,
+      ),
+    ),
+  );
+  return all.length > namedMax
+    ? [...all.slice(0, namedMax), remark("It discarded more entries in the same way.")]
+    : all;
 }
 
 function describeSent({ leader, snapshot, firstSent, committed }: GroupCatchUp): string {

@@ -31,6 +31,10 @@ interface RejoinedPeer extends Peer {
   readonly seen: RecordedEvent | undefined;
   /** Whether its process has ended since. */
   readonly isGone: boolean;
+  /** The first fault that paused it or took it down between the start and `seen`, and whether that still lasts. */
+  readonly outage:
+    | { readonly event: number; readonly kind: "paused" | "down"; readonly lasts: boolean }
+    | undefined;
   /** The fault that blocked a link between the two at the start, and whether that still lasts. */
   readonly blocked:
     | { readonly event: number; readonly isOneWay: boolean; readonly lasts: boolean }
@@ -110,9 +114,11 @@ export function rejoinOf(eventLog: EventLog, { node, start, until }: Restart): R
     const links = [`${node}>${peer.node}`, `${peer.node}>${node}`];
     const faults = links.flatMap((link) => blockOf(eventLog, link, start.at) ?? []);
     const lasts = links.some((link) => faults.includes(blockOf(eventLog, link, last) ?? 0));
+    const seen = returns.find((each) => each.node === peer.node && each.life === life);
     return {
       ...peer,
-      seen: returns.find((each) => each.node === peer.node && each.life === life),
+      seen,
+      outage: outageOf(eventLog, peer.node, start.at, seen?.at ?? last),
       isGone: !hasProcess(eventLog, peer.node, last) || lifeAt(eventLog, peer.node, last) !== life,
       blocked:
         faults[0] === undefined ? undefined : { event: faults[0], isOneWay: faults.length === 1, lasts },
@@ -124,6 +130,15 @@ export function rejoinOf(eventLog: EventLog, { node, start, until }: Restart): R
       ({ type, peer }) => type === "receive" && peer !== node,
     ),
   };
+}
+
+function outageOf(eventLog: EventLog, node: NodeId, from: TimeMs, to: TimeMs): RejoinedPeer["outage"] {
+  for (const fault of faultIntervals(eventLog)) {
+    if ((fault.kind !== "paused" && fault.kind !== "down") || fault.node !== node) continue;
+    const end = fault.to ?? Infinity;
+    if (fault.from <= to && end > from) return { event: fault.event, kind: fault.kind, lasts: end > to };
+  }
+  return undefined;
 }
 
 /** The event of the fault that blocks the link "a>b" at a moment. */

@@ -5,6 +5,8 @@ import type { NodeId } from "../../../../ids.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import { eventsSince, type Restart } from "../../../../trace/faults/restarts.ts";
 import { modelAt } from "../../../../trace/state/model.ts";
+import type { Span } from "../../raft/decisions.ts";
+import { decidedIn } from "../raft/decisions/decisions.ts";
 import { nodeOf, numberIn, termAt } from "../raft/state.ts";
 
 export interface GroupCatchUp {
@@ -17,6 +19,8 @@ export interface GroupCatchUp {
   readonly wasBehind: boolean;
   /** The leader's snapshot that replaced its log. */
   readonly snapshot: RecordedEvent | undefined;
+  /** The entries from its disk that a leader has overwritten, also if it was not behind. */
+  readonly overwritten: readonly { readonly entries: Span; readonly event: RecordedEvent }[];
   /** The first entry that it appended on the way. */
   readonly firstSent: number | undefined;
   /** The event since which it has the committed entries, and the leader that sent them. */
@@ -55,7 +59,15 @@ export function raftCatchUpOf(eventLog: EventLog, { node, start, until }: Restar
     const leader = way.findLast(
       ({ type, name }) => type === "receive" && (name === "APPEND" || name === "SNAPSHOT"),
     )?.peer;
-    return { group, last, committed, wasBehind, snapshot, firstSent, reached, leader };
+    const overwritten = events.flatMap((event) => {
+      const decided = isLocal(event, "raft-append") ? decidedIn(event) : undefined;
+      if (decided?.kind !== "entries-overwritten") return [];
+      const entries = decided.replaced;
+      const wasOnDisk =
+        entries.first <= last && termAt({ base, last, terms }, entries.first) === entries.term;
+      return wasOnDisk ? { entries, event } : [];
+    });
+    return { group, last, committed, wasBehind, snapshot, overwritten, firstSent, reached, leader };
   });
 }
 
