@@ -49,7 +49,7 @@ export function isOldRequestOfType(text: string, type: string): boolean {
   return name === type || (name.endsWith("…") && type.startsWith(name.slice(0, -1)));
 }
 
-/** The `isUnnamed` of the event "answer-lost". */
+/** The `isUnnamed` of a request whose protocol the lab could not read. */
 export const isOldUnnamedRequest = (request: string): boolean => request === "a request";
 
 /** The `headline` of the event "misbehaved" about a crash. */

@@ -28,13 +28,15 @@ export interface ProcessExit {
   readonly cause: "SIGTERM" | "signal" | "error" | "success";
   /** False when the lab did not ask for it. */
   readonly isExpected: boolean;
+  /** The reason that the process gave, if it ended before it was ready. */
+  readonly startFailure?: string;
 }
 
 export const isExit = (event: RecordedEvent): boolean => isLab(event, "exited");
 
 export function exitOf(event: RecordedEvent | undefined): ProcessExit | undefined {
   if (event === undefined || !isExit(event)) return undefined;
-  const { node = "a node", signal, code, expected } = detailOf(event, "exited");
+  const { node = "a node", signal, code, expected, startFailure } = detailOf(event, "exited");
   // A simulated node that ends itself with a failure, as an algorithm's does in a crash, counts as expected.
   const isClean = code === 0 || (expected === true && code !== 1);
   const ownCause = code === 0 ? "success" : "error";
@@ -43,6 +45,7 @@ export function exitOf(event: RecordedEvent | undefined): ProcessExit | undefine
     status: signal === "SIGKILL" ? "killed" : isClean ? "stopped" : "failed",
     cause: signal == null ? ownCause : signal === "SIGTERM" ? signal : "signal",
     isExpected: expected !== false,
+    ...(startFailure !== undefined && { startFailure }),
   };
 }
 

@@ -10,7 +10,7 @@ import { type EventLog, lowerBound, timeOrder } from "../event-log.ts";
 import { blindSpot } from "../gaps.ts";
 import { harmsDisk, holderOf } from "../keys/holdings.ts";
 import { faultIntervals, lifetimesOf } from "./intervals.ts";
-import { type DownStatus, processStartOf } from "./processes.ts";
+import { type DownStatus, exitOf, processStartOf } from "./processes.ts";
 
 interface Attempt {
   readonly node: NodeId;
@@ -107,7 +107,7 @@ export function restartOf(
     const isKnown = previous === undefined ? !eventLog.isPart : loadsClock(previous);
     const hasFailed = attempt.exit !== undefined && eventLog.holds(attempt.exit.at);
     return isOrder && (hasFailed || isKnown)
-      ? { ...attempt, order: event, start: undefined, failure: detailOf(attempt.exit, "exited").startFailure }
+      ? { ...attempt, order: event, start: undefined, failure: exitOf(attempt.exit)?.startFailure }
       : null;
   }
   const isFirst =

@@ -30,7 +30,10 @@ const scenarios = {
     steps: restart("C"),
     expect: linearizable,
   },
-  program: { cluster: { kind: "program", nodes: 2, settings: program }, load: { for: "2s", rate: 20 } },
+  program: {
+    cluster: { kind: "program", nodes: 2, settings: program },
+    load: { for: "2s", minOperations: 20, rate: 20 },
+  },
 };
 
 const runs: readonly (readonly [kind: string, input: string | object, says: RegExp])[] = [

@@ -52,10 +52,10 @@ it("a wiped disk is empty until a handover refills it", async () => {
   expect(nodeSentence(modelAt(logOf(lab), null).nodes.get(asNodeId(node))!, [], null)).toBe(
     "It is down, and its disk is empty.",
   );
-  expect(merkleDiff()).toBe("11 of 11 keys differ. The disk of node-1 is empty.");
+  expect(merkleDiff()).toBe("11 of 11 shared keys differ. The disk of node-1 is empty.");
   await lab.call("node.restart", { node });
   await lab.pass(5_000);
-  expect(merkleDiff()).toBe("11 of 11 keys differed. Refilled by a handover.");
+  expect(merkleDiff()).toBe("11 of 11 shared keys differed. Resynced by a handover.");
   await lab.call("node.add", {});
   await lab.pass(2_000);
   expect(merkleDiff()).not.toContain("differed");
