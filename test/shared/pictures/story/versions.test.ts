@@ -104,9 +104,10 @@ it.for([
     /\d\d:\d\d:\d\d\.\d{3}/,
   ],
   ["the term and index of a strong key", {}, { consistency: "strong" }, /#\d+ of term \d+$/],
+  ["the tags of the register", { kind: "register" }, {}, /\d+, [AB]/],
 ] as const)("shows %s", ([, cluster, options, form]) => {
   const steps = [{ ...put("A", "milk", options), after: "2s" }, put("B", "eggs", options)];
-  const labels = numbered(storyWith(run({ ...quorums, ...cluster }, steps), "versions"));
+  const labels = numbered(storyWith(run(cluster, steps), "versions"));
   expect(labels).toEqual([expect.stringMatching(/: milk /), expect.stringMatching(/: eggs /)]);
   for (const label of labels) expect(label).toMatch(form);
   expect(new Set(labels.map((label) => form.exec(label)![0])).size).toBe(2);
