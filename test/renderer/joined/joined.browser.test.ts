@@ -159,7 +159,7 @@ describe("a joined cluster", () => {
 
     await real.enlarge("merkle");
     await page.getByLabel("Replica", { exact: true }).selectOption("node-1");
-    await page.getByLabel("against", { exact: true }).selectOption("node-2");
+    await page.getByLabel("Other replica", { exact: true }).selectOption("node-2");
     await sees("node-2: eggs");
     outside.gate.shut();
     await sees("node-2: not known");

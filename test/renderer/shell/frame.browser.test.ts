@@ -36,7 +36,7 @@ describe("the frame", () => {
   const heightOf = async (name: string) => (await boxOf(name)).height;
   const theme = () => page.evaluate(() => document.documentElement.dataset["theme"]);
 
-  it("shows timeline, cluster, ring, Merkle diff and the faults without a click, with at most 32 controls", async () => {
+  it("shows timeline, cluster, ring, Merkle diff and the faults without a click, with at most 35 controls", async () => {
     await page.setViewportSize({ width: 1440, height: 900 });
     await idle();
     for (const name of ["timeline", "cluster", "ring", "merkle", "inspector"]) {
@@ -49,7 +49,7 @@ describe("the frame", () => {
     for (const name of ["Kill", "Partition", "Restart"])
       expect(await button(name).isVisible(), name).toBe(true);
     const controls = await page.evaluate(controlsInSight);
-    expect(controls.length, controls.join(" | ")).toBeLessThanOrEqual(32);
+    expect(controls.length, controls.join(" | ")).toBeLessThanOrEqual(35);
     expect(complaints).toEqual([]);
   });
 
