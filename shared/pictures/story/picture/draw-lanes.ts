@@ -75,7 +75,7 @@ const afterMarks =
       (box) => box.top < y + height / 2 && y - height / 2 < box.bottom && box.right > left,
     );
     return [left, ...signs.map((box) => box.right).sort((a, b) => a - b)]
-      .flatMap((start) => [0.5, 0.15].map((gap): Point => [start + sheet.em * gap, y - height / 2]))
+      .flatMap((start) => [0.5, 0.15, 1.5, 2.5].map((gap): Point => [start + sheet.em * gap, y - height / 2]))
       .filter(([x]) => x + width <= right);
   };
 
