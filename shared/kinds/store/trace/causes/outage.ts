@@ -149,7 +149,7 @@ export function rejoinStage(
   if (peers.length === 0) sentences.push(reporting("At its start, no running peer knew it.", start));
   const [first] = returns;
   if (first !== undefined) {
-    const isTimed = handPeriod(eventLog, start, returns.at(-1)!) === undefined;
+    const isTimed = handPeriod(eventLog, start, returns.at(-1)) === undefined;
     for (const same of Map.groupBy(returns, ({ at }) => isTimed && at - first.at > lateMs).values()) {
       const who = same.length === peers.length && same.length > 1 ? "They" : names(same);
       const when = after(eventLog, start, same.at(-1)!, "its start", same.length > 1 ? "at most " : "");
