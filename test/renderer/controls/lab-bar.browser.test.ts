@@ -42,6 +42,18 @@ describe("the lab bar", () => {
     await axe.look("partition", "dialog");
     await form().getByRole("button", { name: "Cut between the owners of cart" }).click();
     await hasChips("node-3 cut off");
+    // Until then, node-1 would store the write that fails, and its counter would be one higher.
+    await expect
+      .poll(async () =>
+        (await running.recorded()).some(
+          ({ node, name, detail }) =>
+            node === "node-1" &&
+            name === "member" &&
+            detail?.["about"] === "node-3" &&
+            detail["status"] === "dead",
+        ),
+      )
+      .toBe(true);
     await write("milk", "node-1, owner");
     await real.button("Try again…").click();
     await form().getByRole("alert").getByText("lower W or heal the network").waitFor();
@@ -60,7 +72,7 @@ describe("the lab bar", () => {
       .waitFor();
     await expect
       .poll(() => inspector().getByRole("listitem").allTextContents())
-      .toEqual(["node-1milk{node-1: 3}", "node-2milk{node-1: 3}", "node-3eggs{node-1: 1, node-3: 1}"]);
+      .toEqual(["node-1milk{node-1: 2}", "node-2milk{node-1: 2}", "node-3eggs{node-1: 1, node-3: 1}"]);
     await axe.look("key", '[data-part="inspector"]');
 
     await press("Heal");
