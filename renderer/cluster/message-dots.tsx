@@ -41,14 +41,26 @@ export function MessageDots({ layout, size }: { readonly layout: MapLayout; read
     let dots: Dot[] = [];
     let seen = newestIn(labStore.getState().eventLog);
     let frame = 0;
+    // Reading a colour forces a style recalculation. They are kept for one flight, so a new theme shows soon.
+    const colours = new Map<string, string>();
+    let readAt = 0;
+
+    function colourOf({ isLost, op }: Dot): string {
+      const name = isLost ? "--lc-cut" : `--lc-${op}`;
+      if (!colours.has(name)) colours.set(name, getComputedStyle(element).getPropertyValue(name));
+      return colours.get(name)!;
+    }
 
     function draw(now: number) {
       frame = 0;
       context.setTransform(scale, 0, 0, scale, 0, 0);
       context.clearRect(0, 0, size.width, size.height);
-      const colours = getComputedStyle(element);
+      if (now - readAt > flightMs) {
+        colours.clear();
+        readAt = now;
+      }
       dots = dots.filter((dot) => now - dot.start < flightMs);
-      for (const dot of dots) drawDot(context, colours, dot, layout, (now - dot.start) / flightMs);
+      for (const dot of dots) drawDot(context, colourOf(dot), dot, layout, (now - dot.start) / flightMs);
       if (dots.length > 0) frame = requestAnimationFrame(draw);
     }
 
@@ -94,7 +106,7 @@ function dotOf({ type, op, node, peer }: RecordedEvent, start: number, waits: bo
 
 function drawDot(
   context: CanvasRenderingContext2D,
-  colours: CSSStyleDeclaration,
+  colour: string,
   dot: Dot,
   { places, radius, em }: MapLayout,
   progress: number,
@@ -107,9 +119,7 @@ function drawDot(
   );
   const r = em * 0.3;
   context.globalAlpha = progress > 0.8 ? (1 - progress) * 5 : 1;
-  context.fillStyle = context.strokeStyle = colours.getPropertyValue(
-    dot.isLost ? "--lc-cut" : `--lc-${dot.op}`,
-  );
+  context.fillStyle = context.strokeStyle = colour;
   context.lineWidth = em * 0.14;
   context.beginPath();
   if (dot.isLost && progress >= 0.5) {

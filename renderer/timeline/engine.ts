@@ -127,7 +127,7 @@ export class Engine {
   set(input: EngineInput): void {
     const before = this.#input;
     if (shallow(input, before)) return;
-    this.#minimap.isStale = true;
+    this.#minimap.isStale = this.#isOverlayStale = true;
     this.#input = input;
     if (input.eventLog !== before.eventLog || input.causality !== before.causality) {
       const isSameSession = input.session !== null && input.session === before.session;
@@ -163,7 +163,7 @@ export class Engine {
       canvas.width = Math.max(1, Math.round(box.width * this.#dpr));
       canvas.height = Math.max(1, Math.round(box.height * this.#dpr));
     }
-    this.#minimap.isStale = true;
+    this.#minimap.isStale = this.#isOverlayStale = true;
     this.stale();
   }
 
@@ -298,6 +298,7 @@ export class Engine {
     this.#hover = null;
     this.#paint(ctx, 1);
     this.#paintOverlay(ctx);
+    this.#isOverlayStale = true;
     this.stale();
   }
 
@@ -361,7 +362,13 @@ export class Engine {
       picture,
       notes.map((note) => ({ note, ...this.#pointOf(note) })),
     );
-    this.#isOverlayStale = true;
+    if (this.#hasOverlayOnPicture) this.#isOverlayStale = true;
+  }
+
+  /** False if the upper canvas has at most the line for the present, which stays while a live picture moves. */
+  get #hasOverlayOnPicture(): boolean {
+    const { anchor, cursor, selection } = this.#input;
+    return [anchor, cursor, selection, this.#hover, this.#span].some((part) => part !== null);
   }
 
   /** See `SceneInput`. */
