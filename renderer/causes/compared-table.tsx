@@ -20,74 +20,82 @@ interface Props {
   readonly compared: Compared;
   readonly about: Key | undefined;
   readonly className?: string | undefined;
+  /** Further columns continue in a table below. Without it, they scroll. */
+  readonly columnsMax?: number;
 }
 
 /** With more columns than this, the headings are the nodes' short names. */
 const wholeNamesMax = 3;
 
-export function ComparedTable({ compared: { title, columns, rows }, about, className }: Props) {
+export function ComparedTable({ compared, about, className, columnsMax = Infinity }: Props) {
+  const { title, columns, rows } = compared;
   const [shown] = useCopies(useSteadyModel(), useShownKeys());
   // A step of Raft names no key.
   const key = about ?? shown?.key;
   const nodes = columns.flatMap((column) => ("node" in column ? column.node : []));
+  const parts = Math.max(1, Math.ceil(columns.length / columnsMax));
+  const width = Math.ceil(columns.length / parts);
+  const starts = Array.from({ length: parts }, (_, part) => part * width);
   return (
     <div ref={useScrollFocus<HTMLDivElement>()} className={cx(styles["compared"], className)}>
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">{title}</th>
-            {columns.map((column, index) =>
-              "node" in column ? (
-                <NodeHeading
-                  key={index}
-                  node={column.node}
-                  among={nodes}
-                  isWhole={columns.length <= wholeNamesMax}
-                />
-              ) : (
-                <th key={index} scope="col">
-                  {column.name}
-                </th>
-              ),
-            )}
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map(({ role, value, dot, cells }, index) => {
-            const isOfKey = key !== undefined && value !== undefined;
-            const { strong, soft } = colourOf(
-              isOfKey
-                ? toneOf(shown, { key, ...(dot !== undefined && { dot }), content: { op: "put", value } })
-                : "value-old",
-            );
-            const look = { color: strong, background: soft };
-            return (
-              <tr key={index}>
-                <th scope="row">
-                  {role}{" "}
-                  {value !== undefined && (
-                    <span className={styles["value"]} style={look} title={value}>
-                      {valueLabel(value, Infinity)}
-                    </span>
-                  )}
-                </th>
-                {cells.map(({ text, isDecisive }, column) => (
-                  <td key={column}>
-                    {isDecisive ? (
-                      <b style={look}>
-                        {text}
-                        <Aloud>, decisive</Aloud>
-                      </b>
-                    ) : (
-                      text
+      {starts.map((start) => (
+        <table key={start}>
+          <thead>
+            <tr>
+              <th scope="col">{title}</th>
+              {columns.slice(start, start + width).map((column, index) =>
+                "node" in column ? (
+                  <NodeHeading
+                    key={index}
+                    node={column.node}
+                    among={nodes}
+                    isWhole={columns.length <= wholeNamesMax}
+                  />
+                ) : (
+                  <th key={index} scope="col">
+                    {column.name}
+                  </th>
+                ),
+              )}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map(({ role, value, dot, cells }, index) => {
+              const isOfKey = key !== undefined && value !== undefined;
+              const { strong, soft } = colourOf(
+                isOfKey
+                  ? toneOf(shown, { key, ...(dot !== undefined && { dot }), content: { op: "put", value } })
+                  : "value-old",
+              );
+              const look = { color: strong, background: soft };
+              return (
+                <tr key={index}>
+                  <th scope="row">
+                    {role}{" "}
+                    {value !== undefined && (
+                      <span className={styles["value"]} style={look} title={value}>
+                        {valueLabel(value, Infinity)}
+                      </span>
                     )}
-                  </td>
-                ))}
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
+                  </th>
+                  {cells.slice(start, start + width).map(({ text, isDecisive }, column) => (
+                    <td key={column}>
+                      {isDecisive ? (
+                        <b style={look}>
+                          {text}
+                          <Aloud>, decisive</Aloud>
+                        </b>
+                      ) : (
+                        text
+                      )}
+                    </td>
+                  ))}
+                </tr>
+              );
+            })}
+          </tbody>
+        </table>
+      ))}
     </div>
   );
 }

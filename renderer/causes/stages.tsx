@@ -16,7 +16,9 @@ export function Stages({ stages }: { readonly stages: readonly Stage[] }) {
           <p>
             <WholeNames text={text} />
           </p>
-          {table && <ComparedTable compared={table} about={undefined} className={styles["table"]} />}
+          {table && (
+            <ComparedTable compared={table} about={undefined} columnsMax={6} className={styles["table"]} />
+          )}
         </li>
       ))}
     </ol>

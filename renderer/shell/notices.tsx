@@ -27,7 +27,7 @@ export function Notices() {
         <button
           type="button"
           className={styles["notice"]}
-          title="Show the keys"
+          title={`Show the ${conflicts.size === 1 ? "key that has" : `${conflicts.size} keys that have`} siblings`}
           onClick={() =>
             openKey(key !== null && conflicts.has(key) ? key : [...conflicts.keys()].at(-1)!, false)
           }

@@ -44,6 +44,15 @@ export function explainTerms(eventLog: EventLog, text: string): string {
   return glossary.flatMap(({ term, meaning }) => (term.test(text) ? meaning : [])).join(" ");
 }
 
+/** The top bar counts the keys in conflict, and the outline each set of versions. Empty where the two are the same. */
+function describeConflictKeys({ rows, leftOut }: Outline): string {
+  const outer = rows.filter(({ kind }) => kind === "conflict");
+  const all = outer.flatMap((row) => row.rows ?? row);
+  const keys = new Set(all.map(({ subject }) => subject.key)).size;
+  if (keys === all.length || leftOut || outer.some((row) => row.leftOut)) return "";
+  return ` (different sets of concurrent versions of ${counted(keys, "key")})`;
+}
+
 /** All that went wrong, the worst first. The outline of an import has only the requests that failed. */
 export function describeCounts(eventLog: EventLog, outline: Outline): string {
   const { requests, failed, losses } = outline.counts;
@@ -58,7 +67,7 @@ export function describeCounts(eventLog: EventLog, outline: Outline): string {
     ...countOf("violation"),
     ...(losses === 0 ? [] : [counted(losses, "lost write")]),
     ...countOf("stale read"),
-    ...countOf("conflict"),
+    ...countOf("conflict").map((count) => count + describeConflictKeys(outline)),
   ];
   const failures =
     requests === 0

@@ -26,7 +26,10 @@ export function conflictWatcher({ journal, findings }: Parts, copies: Copies): W
       listed.set(key, [...earlier.slice(-listedMax), dots.join()]);
       const { load } = copies.of(key);
       const from = Math.min(at, ...dots.map((dot) => copies.writtenAt(key, dot) ?? at));
-      const row = rowOf("conflict", event, `Conflict in ${key}`, { key, span: { from, to: at } });
+      // The versions of three writes meet in pairs at different nodes, and each pair has a row.
+      const sharesVersion = earlier.some((each) => each.split(",").some((dot) => dots.includes(dot)));
+      const title = `Conflict in ${key}${name === "conflict" && sharesVersion ? ` at ${event.node}` : ""}`;
+      const row = rowOf("conflict", event, title, { key, span: { from, to: at } });
       findings.add(
         { ...row, outcome: name === "conflict" ? `${dots.length} siblings` : "last write wins" },
         load,

@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { nodeSentence } from "../../../../../../renderer/inspector/describe-node.ts";
 import { sceneOf } from "../../../../../../renderer/kinds/store/merkle/scene.ts";
+import { describeCounts } from "../../../../../../shared/explain/episodes/summary.ts";
 import { asKey, asNodeId } from "../../../../../../shared/ids.ts";
 import { focusAt } from "../../../../../../shared/kinds/store/trace/divergence/focus.ts";
 import { ringNodes } from "../../../../../../shared/kinds/store/trace/owners.ts";
@@ -145,4 +146,25 @@ it("a recorded copy is not known after a start that does not list it", async () 
     undefined,
   ]);
   expect(knownAt(storedValues(eventLog, key, null, null), eventLog.lane(owner).at(-1)!)).toBeNull();
+});
+
+it("the rows of a conflict of three writes say where the versions met", async () => {
+  const lab = new DrivenLab();
+  const nodes = ["node-1", "node-2", "node-3"];
+  await lab.call("cluster.new", { nodes: 3 });
+  await lab.call("partition.make", { kind: "custom", groups: nodes.map((each) => [each]) });
+  for (const each of nodes) await lab.call("data.put", { node: each, key: "cart", value: each, w: 1 });
+  await lab.pass(3_000);
+  await lab.call("partition.heal", {});
+  await lab.pass(30_000);
+  const eventLog = logOf(lab);
+  const [first, ...later] = outlineOf(eventLog).rows.filter(({ kind }) => kind === "conflict");
+  expect(first).toMatchObject({ title: "Conflict in cart", outcome: "2 siblings" });
+  expect(later.map(({ outcome }) => outcome)).toContain("3 siblings");
+  for (const { title, events } of later)
+    expect(title).toBe(`Conflict in cart at ${eventLog.event(events[0]!)!.node}`);
+  expect(modelAt(eventLog, null).conflicts.size).toBe(1);
+  expect(describeCounts(eventLog, outlineOf(eventLog))).toContain(
+    `${later.length + 1} conflicts (different sets of concurrent versions of 1 key)`,
+  );
 });
