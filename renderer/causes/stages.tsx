@@ -17,7 +17,7 @@ export function Stages({ stages }: { readonly stages: readonly Stage[] }) {
             <WholeNames text={text} />
           </p>
           {table && (
-            <ComparedTable compared={table} about={undefined} columnsMax={6} className={styles["table"]} />
+            <ComparedTable compared={table} about={undefined} columnsMax={5} className={styles["table"]} />
           )}
         </li>
       ))}

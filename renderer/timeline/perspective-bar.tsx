@@ -89,8 +89,7 @@ function StoryClock({ node, story }: { readonly node: NodeId; readonly story: St
   const cursor = useLab((state) => state.cursor);
   const past = causalPastOf(story, node, cursor);
   if (past === null) return <span>Pan to the time cursor to see its causal past.</span>;
-  if (past.mark === undefined)
-    return <span>It has no mark in this story yet, so its causal past is empty.</span>;
+  if (past.mark === undefined) return <span>It has no mark in this story yet, so everything is dimmed.</span>;
   return story.look.hasClocks && <Clock text={shownClock(story, [], past.mark).text} />;
 }
 

@@ -4,6 +4,7 @@ import { isAble } from "../../../shared/node/features.ts";
 import type { WindowCommand } from "../../base/commands.ts";
 import { featuresOf } from "../../base/features.ts";
 import { type ClockMode, clockModes } from "../../base/prefs.ts";
+import { isImported } from "../../base/session/imported.ts";
 import { type LabStore, labStore } from "../../base/store.ts";
 
 export const clockTitles: Readonly<Record<ClockMode, string>> = {
@@ -15,7 +16,8 @@ export const clockTitles: Readonly<Record<ClockMode, string>> = {
 /** Only keys have versions. Programs and real servers have no clocks that the lab could show. */
 export function hasClockMode(state: LabStore, mode: ClockMode): boolean {
   const { look, followsKeys } = styleOf(state.eventLog);
-  return look.hasClocks && (mode !== "versions" || (followsKeys && isAble(featuresOf(state), "keys")));
+  const hasVersions = followsKeys && isAble(featuresOf(state), "keys") && !isImported(state);
+  return look.hasClocks && (mode !== "versions" || hasVersions);
 }
 
 export const clockModeOf = (state: LabStore): ClockMode =>

@@ -1,6 +1,7 @@
 /** Draws the spans of an imported trace as bars on their lanes, each with its name, its duration and how it ended. */
 import { priorities } from "./priorities.ts";
 import type { SpanBar } from "../types.ts";
+import { dimming } from "./dimming.ts";
 import { radiusOf } from "./draw-marks.ts";
 import { beside, either, level, type Places } from "./labels.ts";
 import { type Box, type Look, middleOf, overlaps, type Point } from "../../drawing/shapes.ts";
@@ -12,7 +13,7 @@ export function drawSpans(sheet: Sheet): void {
     sheet.story.arrows.filter(({ role }) => role === "call").map((arrow) => [arrow.from, arrow]),
   );
   const boxes: Box[] = [];
-  for (const bar of sheet.story.spans) {
+  for (const bar of dimming(sheet, sheet.story.spans, ({ marks }) => marks[0]!)) {
     const [point, span] = [sheet.pointOf(bar.marks[0]!), sheet.spanOf(bar)];
     if (point === null || span === null || bar.depth > (sheet.rows.spans?.depthMax ?? -1)) continue;
     const box = barBox(span, point[1], 2 * halfOf(sheet));

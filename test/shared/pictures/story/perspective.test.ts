@@ -4,14 +4,19 @@ import { shownKey } from "../../../../renderer/base/shown-key.ts";
 import { factsOf } from "../../../../renderer/cluster/node-facts.ts";
 import { chipsOf } from "../../../../renderer/cluster/value-chips.ts";
 import { sceneOf } from "../../../../renderer/timeline/story/scene.ts";
+import { hasClockMode } from "../../../../renderer/timeline/story/clock-commands.ts";
+import { labStore, type LabStore } from "../../../../renderer/base/store.ts";
 import { drawFrom } from "../../../../shared/draw.ts";
 import { asNodeId, type NodeId } from "../../../../shared/ids.ts";
 import { replicaOf } from "../../../../shared/kinds/store/simulation/adapter.ts";
 import { causalPastOf, peersOf } from "../../../../shared/pictures/story/perspective.ts";
 import type { Mark, Story } from "../../../../shared/pictures/story/types.ts";
+import { rowOf } from "../../../../shared/trace/outline/rows.ts";
 import { modelAt } from "../../../../shared/trace/state/model.ts";
 import { sweepSeeds } from "../../../sweep.ts";
-import { historyOf, picturesOf } from "../../improvised/picture.ts";
+import { imported, span } from "../../formats/import/spans/spans.ts";
+import { recorded } from "../../trace/events.ts";
+import { historyOf, pictureOfRow, picturesOf } from "../../improvised/picture.ts";
 import { truthAt } from "../../improvised/replicas/simulated.ts";
 import { improvise, type Session } from "../../improvised/session.ts";
 
@@ -86,4 +91,18 @@ it.each(sweepSeeds(4))("a node's perspective is true in session %i", async (seed
   const session = await improvise(seed);
   checkPasts(session);
   await checkState(session);
+});
+
+it("an imported trace dims the spans outside the causal past, and offers no versions", () => {
+  const spans = [span("Pack", "shop", 0, 100, { trace: "a" }), span("Book", "bank", 0, 100, { trace: "a" })];
+  const { eventLog } = recorded(imported(spans).events);
+  const { story, given } = pictureOfRow(eventLog, rowOf("request", eventLog.all.at(-1)!, "", { span: null }));
+  const { labels } = sceneOf({ ...given, past: causalPastOf(story, asNodeId("shop"), null)! }).picture;
+  const lineOf = (name: string) =>
+    labels.flatMap(({ label }) => label.lines).find(({ text }) => text.startsWith(`${name} · `))!;
+  expect(lineOf("Pack")).not.toHaveProperty("opacity");
+  expect(lineOf("Book")).toHaveProperty("opacity");
+
+  const state = { ...labStore.getState(), eventLog, mode: { kind: "recorded" } } as LabStore;
+  expect([hasClockMode(state, "versions"), hasClockMode(state, "events")]).toEqual([false, true]);
 });
