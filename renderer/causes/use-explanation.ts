@@ -1,8 +1,8 @@
 /** An explanation that is shown without being asked for. One about a fault changes as the cluster reacts. */
 import { useEffect, useMemo, useState } from "react";
-import type { Explanation, Inquiry } from "../../shared/explain/explanation.ts";
+import { type Explanation, type Inquiry, isSettled } from "../../shared/explain/explanation.ts";
 import { useListMoment } from "../actions/waiting.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { useLab } from "../base/store.ts";
 import { inquiryOf } from "./asking.ts";
 
 const everyMsMin = 300;
@@ -17,7 +17,7 @@ export function useExplanation(
   const eventLog = useLab((state) => state.eventLog);
   const moment = useListMoment();
   const [round, setRound] = useState(0);
-  const { explanation, version, ms } = useMemo(
+  const { explanation, isOutdated, ms } = useMemo(
     () => timed(explain),
     // oxlint-disable-next-line react/exhaustive-deps -- A long session is read in parts, each with a history of its own.
     [explain, eventLog, moment, round],
@@ -25,15 +25,22 @@ export function useExplanation(
   useEffect(() => {
     if (!isChanging) return undefined;
     const timer = setInterval(
-      () => labStore.getState().eventLog.version !== version && setRound((count) => count + 1),
+      () => isOutdated() && setRound((count) => count + 1),
       Math.max(everyMsMin, restFactor * ms),
     );
     return () => clearInterval(timer);
-  }, [isChanging, version, ms]);
+  }, [isChanging, isOutdated, ms]);
   return explanation;
 }
 
 function timed(explain: (inquiry: Inquiry) => Explanation | null) {
   const [began, inquiry] = [performance.now(), inquiryOf()];
-  return { explanation: explain(inquiry), version: inquiry.eventLog.version, ms: performance.now() - began };
+  const [{ eventLog }, explanation] = [inquiry, explain(inquiry)];
+  const { version, earlier, epoch } = eventLog;
+  // Only events of the past can change a settled account.
+  const isOutdated =
+    explanation !== null && isSettled(eventLog, explanation)
+      ? () => eventLog.earlier !== earlier || eventLog.epoch !== epoch
+      : () => eventLog.version !== version;
+  return { explanation, isOutdated, ms: performance.now() - began };
 }

@@ -125,6 +125,16 @@ export function withGaps(eventLog: EventLog, explanation: Explanation): Explanat
   };
 }
 
+/** Late events, such as the beginning of a resync, come within this time. */
+const settlingMs = 10_000;
+
+/** Whether all stages have ended well, and so long ago that newer events add nothing. */
+export function isSettled(eventLog: EventLog, { stages, sentences }: Explanation): boolean {
+  if (stages === undefined || stages.some(({ isTrouble }) => isTrouble)) return false;
+  const last = eventLog.withIds(eventsIn(sentences)).at(-1);
+  return last !== undefined && (eventLog.wholeTo ?? eventLog.last) - last.at > settlingMs;
+}
+
 /** Leaves out repetitions: one partition may explain the loss of many messages. */
 export const distinct = (sentences: readonly Sentence[]): Sentence[] => [
   ...new Map(sentences.map((sentence) => [`${sentence.events.join()} ${sentence.words}`, sentence])).values(),

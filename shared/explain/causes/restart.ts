@@ -9,7 +9,12 @@ import { duration } from "../../text/time.ts";
 import type { Compared } from "../../trace/decisions/decision.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { exitOf } from "../../trace/faults/processes.ts";
-import { type Restart, restartOf, type UnfinishedStart } from "../../trace/faults/restarts.ts";
+import {
+  hasRepairedClock,
+  type Restart,
+  restartOf,
+  type UnfinishedStart,
+} from "../../trace/faults/restarts.ts";
 import { remark, type Sentence } from "../claims/sentence.ts";
 import { type Draft, type DraftStage, type Inquiry, reporting } from "../explanation.ts";
 import { diskFaultAt, eventOf } from "./acts.ts";
@@ -32,10 +37,14 @@ function causesOf(eventLog: EventLog, { ended, harms, order }: Restart | Unfinis
 function explainUnfinished(inquiry: Inquiry, attempt: UnfinishedStart): Draft {
   const [{ eventLog }, { node, order, exit, failure }] = [inquiry, attempt];
   const events = causesOf(eventLog, attempt);
+  const progress =
+    (eventLog.wholeTo ?? Infinity) < inquiry.until
+      ? `The start of ${node} is in events that are not loaded.`
+      : `${node} is starting, and has not reported what it found on its disk yet.`;
   if (exit === undefined)
     return {
       question: `How does ${node} recover?`,
-      answer: [reporting(`${node} is starting, and has not reported what it found on its disk yet.`, order)],
+      answer: [reporting(progress, order)],
       sentences: inquiry.inTime(events.map((event) => inquiry.tell(event))),
     };
   const hasFailed = exitOf(exit)?.status === "failed";
@@ -197,7 +206,7 @@ function clockStage(eventLog: EventLog, restart: Restart): DraftStage {
   const words = isBehind
     ? `${continues}, but had reached ${withCommas(highest)}. So it reuses timestamps ${untilRaised}.`
     : `${continues}${clocks.before === null ? "" : ", so no timestamp is used twice"}.`;
-  const isRepaired = clockRepair === "damaged" || clockRepair === "outdated";
+  const isRepaired = hasRepairedClock(recovered);
   return {
     title: isBehind
       ? "Restored an outdated vector clock"
@@ -214,12 +223,13 @@ function clockStage(eventLog: EventLog, restart: Restart): DraftStage {
 function clockTable(eventLog: EventLog, { node, start, recovered, ended, clocks }: Restart): Compared {
   const { before, loaded } = clocks;
   const store = clockStores[detailOf(start, "start").clockStore ?? ""] ?? "its clock store";
-  const isRepaired = detailOf(recovered, "recovered").clockRepair !== undefined;
+  const { clockRepair } = detailOf(recovered, "recovered");
+  const source = clockRepair === "moved" ? "its former clock store" : store;
   const end =
     ended?.how === "killed" ? "kill" : ended?.how === "failed" ? "crash" : ended ? "stop" : "restart";
   const rows: [string, VectorClock | null][] = [
     ...(before === null ? [] : [[`before the ${end}`, before] as [string, VectorClock]]),
-    [isRepaired ? "after the repair" : `loaded from ${store}`, loaded],
+    [hasRepairedClock(recovered) ? "after the repair" : `loaded from ${source}`, loaded],
     ["first new event", start.clock],
   ];
   const nodes = eventLog.lanes.filter((lane) => rows.some(([, clock]) => clock?.[lane] !== undefined));

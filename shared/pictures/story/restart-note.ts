@@ -4,6 +4,7 @@ import { detailOf } from "../../events/typed.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { counted } from "../../text/phrases.ts";
 import type { EventLog } from "../../trace/event-log.ts";
+import { hasRepairedClock } from "../../trace/faults/restarts.ts";
 import { isSketched } from "../../trace/imported/sketched.ts";
 import { holdingsOf } from "../../trace/search/subjects.ts";
 import { emptyStartLabel } from "./down-faults.ts";
@@ -30,7 +31,8 @@ function describeData(eventLog: EventLog, start: RecordedEvent): string | undefi
 export function restartNote(eventLog: EventLog, start: RecordedEvent): string {
   if (isSketched(eventLog) || !readerOf(eventLog).reportsItself) return "";
   const { clock } = detailOf(start, "start");
-  return [describeData(eventLog, start) ?? [], clock === undefined ? [] : clockWords[clock]]
-    .flat()
-    .join("\n");
+  const words = hasRepairedClock(recoveredAfter(eventLog, start))
+    ? "vector clock repaired"
+    : clock && clockWords[clock];
+  return [describeData(eventLog, start) ?? [], words ?? []].flat().join("\n");
 }

@@ -6,8 +6,9 @@ import type { VectorClock } from "../../clock/vector-clock.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { detailOf, fieldOf, isLab, isLocal } from "../../events/typed.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
+import { isJoined } from "../cluster.ts";
 import { type EventLog, lowerBound, timeOrder } from "../event-log.ts";
-import { blindSpot } from "../gaps.ts";
+import { blindSpot, type Gap, gapsDuring } from "../gaps.ts";
 import { harmsDisk, holderOf } from "../keys/holdings.ts";
 import { faultIntervals, lifetimesOf } from "./intervals.ts";
 import { type DownStatus, exitOf, processStartOf } from "./processes.ts";
@@ -55,6 +56,12 @@ export interface UnfinishedStart extends Attempt {
 /** A start that reads its clock from the disk, or finds none there. A sketched node has neither disk nor address. */
 export const loadsClock = (event: RecordedEvent): boolean =>
   event.name === "start" && event.clock !== null && detailOf(event, "start").address !== undefined;
+
+/** A clock that has only moved to another clock store was intact. */
+export function hasRepairedClock(recovered: RecordedEvent | undefined): boolean {
+  const { clockRepair } = detailOf(recovered, "recovered");
+  return clockRepair === "damaged" || clockRepair === "outdated";
+}
 
 /** Whether the session is an excerpt for a page, which lacks events anywhere. */
 export const isExcerpt = ({ lab }: EventLog): boolean =>
@@ -111,10 +118,18 @@ export function restartOf(
       : null;
   }
   const isFirst =
-    previous === undefined && attempt.order === undefined && detailOf(start, "start").clock === "new";
+    previous === undefined &&
+    attempt.order === undefined &&
+    detailOf(start, "start").clock === "new" &&
+    eventLog.lane(node)[0]!.life === start.life;
   if (!loadsClock(start) || isFirst) return null;
-  // The lab does not see the processes of a joined cluster end.
-  const end = exit?.at ?? starts[starts.indexOf(start) + 1]?.at ?? Infinity;
+  // The lab does not see the processes of a joined cluster end, but a node may report that it stops.
+  const stop = isJoined(eventLog)
+    ? faultIntervals(eventLog).find(
+        (each) => each.kind === "down" && each.node === node && each.from > start.at,
+      )
+    : undefined;
+  const end = exit?.at ?? Math.min(stop?.from ?? Infinity, starts[starts.indexOf(start) + 1]?.at ?? Infinity);
   return {
     ...attempt,
     ...readStart(eventLog, start),
@@ -129,6 +144,18 @@ function meetsNewProcess({ lab }: EventLog, event: RecordedEvent): boolean {
   if (node === undefined) return false;
   const earlier = lab.findLast((each) => each.id < event.id && detailOf(each, "connected").node === node);
   return earlier !== undefined && fieldOf(earlier, "life") !== life;
+}
+
+/** Why events of these nodes since the restart may be missing. Null when all are here. */
+export function missingSince(
+  eventLog: EventLog,
+  { node, start, until }: Restart,
+  nodes: readonly NodeId[],
+): "unloaded" | "gap" | null {
+  if ((eventLog.wholeTo ?? Infinity) < until) return "unloaded";
+  // The gap that ends with the start hides only the end of the earlier process.
+  const hides = (gap: Gap) => nodes.includes(gap.node) && (gap.node !== node || gap.from >= start.at);
+  return gapsDuring(eventLog, start.at, until).some(hides) ? "gap" : null;
 }
 
 /** The events of the node's process, from its start up to a moment. */

@@ -1,15 +1,19 @@
 import { expect, it } from "vitest";
 import type { CommandParams } from "../../../../shared/contract/contract.ts";
-import type { Detail, RecordedEvent } from "../../../../shared/events/event.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../../../shared/events/event.ts";
 import { questionsAbout } from "../../../../shared/explain/causes/questions.ts";
 import { explainRow } from "../../../../shared/explain/causes/rows.ts";
 import { episodesIn } from "../../../../shared/explain/episodes/episodes.ts";
-import { type Explanation, Inquiry } from "../../../../shared/explain/explanation.ts";
+import { type Explanation, Inquiry, isSettled } from "../../../../shared/explain/explanation.ts";
 import { sourceOfEpisode } from "../../../../shared/formats/export/episodes.ts";
+import { restartNote } from "../../../../shared/pictures/story/restart-note.ts";
 import { stageLines } from "../../../../shared/report/stage-lines.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
+import { Causality } from "../../../../shared/trace/order/causality.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
+import { Keyframes } from "../../../../shared/trace/state/keyframes.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { recorded } from "../../trace/events.ts";
 
@@ -331,4 +335,147 @@ steps:
   expect(stagesOf(events).at(-1)).toMatch(
     /^Caught up: .* A discarded its own uncommitted entry \d+ \(doomed\), which conflicted with the leader's log\.$/,
   );
+});
+
+const startIn = (events: readonly RecordedEvent[]) => events.findLast(({ name }) => name === "start")!;
+
+it.each([
+  ["damaged", "Repaired", "after the repair", "repaired"],
+  ["outdated", "Repaired", "after the repair", "repaired"],
+  ["moved", "Restored", "loaded from its former clock store", "restored"],
+])(
+  "the account, its table and the story agree on a clock that was %s",
+  async (clockRepair, title, role, note) => {
+    const { events } = await usualRestart();
+    const start = startIn(events);
+    const next = events.find((each) => each.node === node && each.id > start.id && each.type === "local")!;
+    const recovered = {
+      ...next,
+      name: "recovered",
+      clock: null,
+      detail: { lines: [], held: [], clockRepair },
+    };
+    const changed = events.map((each) => (each === next ? recovered : each));
+    const stage = told(changed).stages![1]!;
+    expect([stage.title, stage.table!.rows[1]!.role]).toEqual([`${title} its vector clock`, role]);
+    expect(restartNote(recorded(changed).eventLog, start)).toContain(`vector clock ${note}`);
+  },
+);
+
+/** The restart's account when only the events from a keyframe near `from` up to the id `to` are loaded. */
+function toldInPart(events: readonly RecordedEvent[], from: number | null, to: number): string {
+  const keyframes = new Keyframes({ delayMs: 1, interval: 1 });
+  for (const event of events) keyframes.take([event]);
+  const start = from === null ? null : keyframes.around(from).start!;
+  const part = new EventLog(start?.opening);
+  part.append(events.slice((start?.keyframe.from ?? 1) - 1, to), start?.keyframe);
+  if (to < events.length) part.goesOnUntil(events.at(-1)!.at);
+  const inquiry = new Inquiry(part, new Causality(part));
+  const [question] = questionsAbout(
+    inquiry,
+    events.find(({ name }) => name === "restart")!,
+  );
+  const { answer } = question!.explain();
+  expect(inquiry.refuted).toEqual([]);
+  return timeless(answer);
+}
+
+it("a part that begins after the kill knows what the peers believed", async () => {
+  const { events } = await usualRestart();
+  const answer = toldInPart(events, events.find(({ name }) => name === "restart")!.at - 50, events.length);
+  expect(answer).toContain("Rejoined the cluster. Its peers had declared it dead. They saw it alive");
+  expect(answer).toContain("Earlier events are not loaded, so it may have lacked more.");
+});
+
+it("a part that ends in a restart does not pass its end off as the present", async () => {
+  const { events } = await usualRestart();
+  const { id } = startIn(events);
+  expect(toldInPart(events, null, id - 1)).toBe("The start of node-2 is in events that are not loaded.");
+  expect(toldInPart(events, null, id)).toContain(
+    "Rejoin, as far as it is known. Its peers had declared it dead. Later events are not loaded. Catch-up, as far as it is known.",
+  );
+});
+
+/** What a lab records that has joined at `from`. It has no kill, restart or exit. `last` is its last event. */
+function asJoined(
+  events: readonly RecordedEvent[],
+  from: number,
+  last?: [name: string, detail: Detail],
+): RecordedEvent[] {
+  const [cluster, start] = [events.find(({ name }) => name === "cluster")!, startIn(events)];
+  const act = (at: number, name: string, detail: Detail) => ({ ...cluster, at, name, detail });
+  const connected = (at: number, each: string, life: number) =>
+    act(at, "connected", { node: each, address: "", life, offsetMs: 0 });
+  const killedAt = events.find(({ name }) => name === "kill")!.at;
+  const acts = [
+    act(from, "cluster", { ...cluster.detail, joined: ["a:1"] }),
+    ...["node-1", node, "node-3"].map((each) => connected(from, each, start.life - 1)),
+    act(killedAt, "disconnected", { node }),
+    connected(start.at, node, start.life),
+    act(start.at, "gap", { node, from: killedAt, to: start.at }),
+    ...(last ? [act(events.at(-1)!.at + 1, ...last)] : []),
+  ].map((each, seq) => ({ ...each, seq }));
+  // A real node lists its keys after its start, which a simulated one does not.
+  const bread = events.find((each) => each.node === node && each.name === "stored")!.detail!["dot"]!;
+  const recovered = {
+    ...start,
+    name: "recovered",
+    clock: null,
+    detail: { lines: [], held: [["cart", bread]] },
+  };
+  const all = events.flatMap((each) => (each === start ? [start, recovered] : each));
+  return [...acts, ...all.filter((each) => each.node !== labLane && each.at >= from)].sort(
+    (a, b) => a.at - b.at,
+  );
+}
+
+it("a restart in a joined cluster has the same stages", async () => {
+  const { events } = await usualRestart();
+  const stages = stagesOf(asJoined(events, events[0]!.at));
+  expect(stages.slice(2)).toEqual(stagesOf(events).slice(2));
+  // The last events of the killed process may never have reached the lab.
+  expect(stages[1]).toMatch(/^Restored its vector clock: Its own entry continues after \d+\.$/);
+});
+
+it("a joined node that stops, or that the lab loses, is not said to be still behind", async () => {
+  const events = await restarted(await withMissedWrite({ hints: false }));
+  const after = (detail: Detail) => stagesOf(asJoined(events, events[0]!.at, ["disconnected", detail]))[3];
+  expect(after({ node, ended: true })).toMatch(/^Went down again before it caught up: /);
+  expect(after({ node })).toMatch(
+    /^Catch-up, as far as it is known: .* A gap in the recording may hide the rest\./,
+  );
+});
+
+it("a joined node that comes back with an empty disk has an account, also without its first start", async () => {
+  const { events } = await usualRestart();
+  const start = startIn(events);
+  const empty = { ...start, detail: { ...start.detail, clock: "new", keys: 0 } };
+  const from = events.find(({ name }) => name === "stored")!.at;
+  const joined = asJoined(
+    events.map((each) => (each === start ? empty : each)),
+    from,
+  );
+  expect(stagesOf(joined)[1]).toMatch(/^Lost its vector clock: /);
+});
+
+it("beliefs from before the lab joined are unknown, and not absent", async () => {
+  const { events } = await usualRestart();
+  const { id } = startIn(events);
+  const unheard = events.filter((each) => each.name !== "member" || each.id > id);
+  expect(stagesOf(asJoined(unheard, events[0]!.at))[2]).toContain(
+    "The recording does not show what its peers believed at its start.",
+  );
+});
+
+it("an account is settled some time after its last stage has ended well", async () => {
+  const lab = await withMissedWrite({ hints: false });
+  const isSettledNow = () => isSettled(recorded(lab.recorded()).eventLog, told(lab.recorded()));
+  await restarted(lab);
+  await lab.pass(11_000);
+  expect(isSettledNow()).toBe(false);
+  await lab.call("data.get", { node, key: "cart", r: 3 });
+  await lab.pass(500);
+  expect(isSettledNow()).toBe(false);
+  await lab.pass(11_000);
+  expect(isSettledNow()).toBe(true);
 });

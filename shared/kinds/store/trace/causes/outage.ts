@@ -9,10 +9,11 @@ import { claiming, remark, type Sentence } from "../../../../explain/claims/sent
 import { type Draft, type DraftStage, type Inquiry, is, reporting } from "../../../../explain/explanation.ts";
 import type { NodeId } from "../../../../ids.ts";
 import { duration } from "../../../../text/time.ts";
+import { isJoined } from "../../../../trace/cluster.ts";
 import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
 import { lifetimesOf } from "../../../../trace/faults/intervals.ts";
 import { isUnexpectedExit } from "../../../../trace/faults/processes.ts";
-import { isExcerpt, type Restart } from "../../../../trace/faults/restarts.ts";
+import { isExcerpt, missingSince, type Restart } from "../../../../trace/faults/restarts.ts";
 import { handPeriod, momentAfter } from "../../../../trace/hand.ts";
 import { holderOf } from "../../../../trace/keys/holdings.ts";
 import { type Detection, detectionOf, type Peer, type Rejoin } from "../recovery/membership.ts";
@@ -35,6 +36,11 @@ const believing = (
   beliefs: readonly RecordedEvent[],
 ): Sentence =>
   claiming(words, ...beliefs.map((belief) => is(belief, { name: "member", has: { about, status } })));
+
+export const missingWords = {
+  unloaded: "Later events are not loaded.",
+  gap: "A gap in the recording may hide the rest.",
+};
 
 const pastBeliefs: Readonly<Record<MemberStatus, string>> = {
   dead: "had declared it dead",
@@ -119,7 +125,7 @@ function describeUndeclared(
   }
   if (eventLog.wholeTo !== null)
     return [remark("What its peers believed later is in events that are not loaded.")];
-  if (peers.length === 0 && !isSuspected)
+  if (peers.length === 0 && !isSuspected && eventLog.wholeFrom === null)
     return [reporting(`No peer was running to notice that ${node} was down.`, end)];
   const isByHand = handPeriod(eventLog, momentAfter(Math.min(until, eventLog.last))) !== undefined;
   const state = isSuspected
@@ -134,11 +140,21 @@ function describeUndeclared(
   ];
 }
 
+/** A belief is recorded only when it changes, which may have been before the first event that is here. */
+function describeNoBeliefs(eventLog: EventLog): string {
+  if (eventLog.wholeFrom !== null)
+    return "What its peers believed at its start is in events that are not loaded.";
+  return isJoined(eventLog)
+    ? "The recording does not show what its peers believed at its start."
+    : "At its start, no running peer knew it.";
+}
+
 export function rejoinStage(
   { eventLog }: Inquiry,
-  { node, start, isOver }: Restart,
+  restart: Restart,
   { peers, contact }: Rejoin,
 ): DraftStage & { readonly events: readonly RecordedEvent[] } {
+  const { node, start, isOver } = restart;
   const doubting = peers.filter(({ status }) => status !== "alive");
   const returns = doubting.flatMap(({ seen }) => seen ?? []).sort(timeOrder);
   const waiting = doubting.filter(({ seen, isGone }) => seen === undefined && !isGone);
@@ -146,7 +162,7 @@ export function rejoinStage(
   const apart = blocked.filter((peer) => peer.blocked!.lasts && !peer.isGone);
   const faults = [...new Set(blocked.flatMap((peer) => eventOf(eventLog, peer.blocked!.event) ?? []))];
   const sentences = describeBeliefs(node, peers, peers.length);
-  if (peers.length === 0) sentences.push(reporting("At its start, no running peer knew it.", start));
+  if (peers.length === 0) sentences.push(reporting(describeNoBeliefs(eventLog), start));
   const [first] = returns;
   if (first !== undefined) {
     const isTimed = handPeriod(eventLog, start, returns.at(-1)) === undefined;
@@ -162,7 +178,11 @@ export function rejoinStage(
         contact,
       ),
     );
-  if (contact === undefined)
+  const isDone = contact !== undefined && waiting.length === 0;
+  const awaited = contact === undefined ? [node] : waiting.map((peer) => peer.node);
+  const missing = isDone ? null : missingSince(eventLog, restart, awaited);
+  if (missing !== null) sentences.push(remark(missingWords[missing]));
+  else if (contact === undefined)
     sentences.push(
       remark(
         isOver ? "It went down again before it heard from any peer." : "It has not heard from any peer yet.",
@@ -198,16 +218,18 @@ export function rejoinStage(
       ),
     );
   }
-  const isDone = contact !== undefined && waiting.length === 0;
   const isPartial = isDone ? apart.some(({ seen }) => seen === undefined) : first !== undefined;
   return {
-    title: isPartial
-      ? "Rejoined a part of the cluster"
-      : isDone
-        ? "Rejoined the cluster"
-        : isOver
-          ? "Did not rejoin"
-          : "Has not rejoined yet",
+    title:
+      missing !== null
+        ? "Rejoin, as far as it is known"
+        : isPartial
+          ? "Rejoined a part of the cluster"
+          : isDone
+            ? "Rejoined the cluster"
+            : isOver
+              ? "Did not rejoin"
+              : "Has not rejoined yet",
     isTrouble: isPartial || !isDone,
     sentences,
     events: [...faults, ...outages.slice(0, namedMax).map(({ event }) => event), ...(first ? [first] : [])],

@@ -8,13 +8,13 @@ import { type DraftStage, inOrder, type Inquiry, reporting } from "../../../../e
 import { listed } from "../../../../text/listed.ts";
 import { counted, truncated } from "../../../../text/phrases.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
-import { eventsSince, isExcerpt, type Restart } from "../../../../trace/faults/restarts.ts";
+import { eventsSince, isExcerpt, missingSince, type Restart } from "../../../../trace/faults/restarts.ts";
 import { describeSpan } from "../raft/decisions/wording.ts";
 import { describeEntries, formatIndex, numberIn } from "../raft/state.ts";
 import { type CatchUp, catchUpOf, type Delivery, type MissedKey } from "../recovery/catch-up.ts";
 import { rejoinOf } from "../recovery/membership.ts";
 import { type GroupCatchUp, raftCatchUpOf } from "../recovery/raft-catch-up.ts";
-import { rejoinStage } from "./outage.ts";
+import { missingWords, rejoinStage } from "./outage.ts";
 
 const namedMax = 3;
 const labelMax = 40;
@@ -76,17 +76,19 @@ function catchUpStage(
     missed.some(({ fate }) => fate === "lacking") ||
     groups.some(({ wasBehind, reached }) => wasBehind && !reached);
   const wasBehind = missed.length > 0 || resync !== undefined || groups.some((group) => group.wasBehind);
-  const isUnloaded = isBehind && !isOver && eventLog.wholeTo !== null;
-  const isUncertain = isUnloaded || (!isBehind && !isComplete);
+  const missing = isBehind ? missingSince(eventLog, restart, [restart.node]) : null;
+  const isUncertain = missing !== null || (!isBehind && !isComplete);
+  const unknown =
+    eventLog.wholeFrom === null
+      ? "The recording lacks some versions that the replicas held"
+      : "Earlier events are not loaded";
   const sentences = [
     ...describeKeys(restart, catchUp, keyNounOf(groups)),
     ...(resync ? describeResync(resync, isOver) : []),
     ...describeGroups(restart, groups),
     ...describeOverwritten(groups),
-    ...(isComplete
-      ? []
-      : [remark("The recording lacks some versions that the replicas held, so it may have lacked more.")]),
-    ...(isUnloaded ? [remark("Later events are not loaded.")] : []),
+    ...(isComplete ? [] : [remark(`${unknown}, so it may have lacked more.`)]),
+    ...(missing === null ? [] : [remark(missingWords[missing])]),
   ];
   const behind = isOver
     ? "Went down again before it caught up"

@@ -68,7 +68,9 @@ export function catchUpOf(eventLog: EventLog, { node, start, recovered, until }:
   );
   const last = Math.min(until, eventLog.last);
   const atEnd = modelAt(eventLog, last);
-  const ownsAtEnd = ringNodes(atEnd).includes(node) ? ownershipIn(atEnd) : owns;
+  // A stop does not make up for what it lacked.
+  const isOwner = ringNodes(atEnd).includes(node) && atEnd.nodes.get(node)?.status !== "stopped";
+  const ownsAtEnd = isOwner ? ownershipIn(atEnd) : owns;
   const missed: MissedKey[] = [];
   for (const key of ledger.keys) {
     if (!owns(node, key)) continue;

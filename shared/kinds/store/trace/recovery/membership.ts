@@ -58,13 +58,23 @@ function hasProcess(eventLog: EventLog, node: NodeId, at: TimeMs): boolean {
 const lifeAt = (eventLog: EventLog, node: NodeId, at: TimeMs): number | undefined =>
   eventLog.lane(node)[eventLog.span(node, -Infinity, at)[1] - 1]?.life;
 
+/** In a part of a long session, they begin with those that still held where the part begins. */
+function beliefsAbout(eventLog: EventLog, node: NodeId): readonly RecordedEvent[] {
+  const unloaded = eventLog.lasting.filter(
+    (each) => detailOf(each, "member").about === node && eventLog.event(each.id) === undefined,
+  );
+  const loaded = eventsOfMember(eventLog, node);
+  return unloaded.length === 0 ? loaded : [...unloaded, ...loaded];
+}
+
 function peersAt(eventLog: EventLog, node: NodeId, moment: RecordedEvent): Peer[] {
-  const earlier = eventsOfMember(eventLog, node).filter((each) => timeOrder(each, moment) < 0);
+  const earlier = beliefsAbout(eventLog, node).filter((each) => timeOrder(each, moment) < 0);
   return eventLog.lanes.flatMap((peer) => {
     const belief = earlier.findLast((each) => each.node === peer);
     if (peer === node || belief === undefined || !hasProcess(eventLog, peer, moment.at)) return [];
     const status = statusOf(belief);
-    return status && belief.life === lifeAt(eventLog, peer, moment.at) ? { node: peer, status, belief } : [];
+    const life = lifeAt(eventLog, peer, moment.at) ?? belief.life;
+    return status && belief.life === life ? { node: peer, status, belief } : [];
   });
 }
 
@@ -75,7 +85,7 @@ export function detectionOf(
   end: RecordedEvent,
   until: TimeMs,
 ): Detection | null {
-  const beliefs = eventsOfMember(eventLog, node);
+  const beliefs = beliefsAbout(eventLog, node);
   if (beliefs.length === 0) return null;
   const back = eventLog
     .lane(node)
@@ -103,7 +113,7 @@ export function detectionOf(
 
 /** Null when no node has a belief about it. */
 export function rejoinOf(eventLog: EventLog, { node, start, until }: Restart): Rejoin | null {
-  const beliefs = eventsOfMember(eventLog, node);
+  const beliefs = beliefsAbout(eventLog, node);
   if (beliefs.length === 0) return null;
   const last = Math.min(until, eventLog.last);
   const returns = beliefs.filter(
