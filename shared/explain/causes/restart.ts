@@ -11,6 +11,7 @@ import type { EventLog } from "../../trace/event-log.ts";
 import { exitOf } from "../../trace/faults/processes.ts";
 import {
   hasRepairedClock,
+  meetsNewProcess,
   type Restart,
   restartOf,
   type UnfinishedStart,
@@ -24,9 +25,22 @@ type Recovered = DetailOf<"recovered">;
 
 export function restartQuestions(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
   const restart = restartOf(inquiry.eventLog, event, inquiry.until);
-  if (restart === null) return [];
+  if (restart === null) return unrecordedStartQuestions(inquiry, event);
   const explain = () =>
     restart.start ? explainRestart(inquiry, restart) : explainUnfinished(inquiry, restart);
+  return [{ kind: "recovery", event, explain }];
+}
+
+/** The lab connects to a node of a joined cluster after its start, and so has no event of that. */
+function unrecordedStartQuestions(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
+  if (!meetsNewProcess(inquiry.eventLog, event)) return [];
+  const { node = "the node" } = detailOf(event, "connected");
+  const words = `${node} had started before the lab connected to it, so the recording lacks its log replay and the clock that it loaded.`;
+  const explain = (): Draft => ({
+    question: `How did ${node} recover?`,
+    answer: [reporting(words, event)],
+    sentences: [inquiry.tell(event)],
+  });
   return [{ kind: "recovery", event, explain }];
 }
 

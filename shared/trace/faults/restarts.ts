@@ -139,7 +139,7 @@ export function restartOf(
 }
 
 /** Whether the lab connects to a node of a joined cluster, and finds that somebody has restarted it. */
-function meetsNewProcess({ lab }: EventLog, event: RecordedEvent): boolean {
+export function meetsNewProcess({ lab }: EventLog, event: RecordedEvent): boolean {
   const { node, life } = detailOf(event, "connected");
   if (node === undefined) return false;
   const earlier = lab.findLast((each) => each.id < event.id && detailOf(each, "connected").node === node);

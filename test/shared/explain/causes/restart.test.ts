@@ -429,7 +429,7 @@ function asJoined(
   );
 }
 
-it("a restart in a joined cluster has the same stages", async () => {
+it("a restart in a joined cluster has the same stages, if its start is recorded", async () => {
   const { events } = await usualRestart();
   const stages = stagesOf(asJoined(events, events[0]!.at));
   expect(stages.slice(2)).toEqual(stagesOf(events).slice(2));
@@ -478,4 +478,14 @@ it("an account is settled some time after its last stage has ended well", async 
   expect(isSettledNow()).toBe(false);
   await lab.pass(11_000);
   expect(isSettledNow()).toBe(true);
+});
+
+it("a joined node that had started before the lab connected says what the recording lacks", async () => {
+  const { events } = await usualRestart();
+  const joined = asJoined(events, events[0]!.at)
+    .filter(({ name }) => name !== "start")
+    .map((each) => (each.name === "recovered" ? { ...each, name: "present" } : each));
+  expect(told(joined).answer).toMatch(
+    /^node-2 had started before the lab connected to it, so the recording lacks/,
+  );
 });
