@@ -41,6 +41,8 @@ interface Additions<Own extends string> {
   readonly faults?: readonly WindowCommand[];
   readonly faultsOfNode?: (node: string) => WindowCommand[];
   readonly clusterMenu?: () => MenuEntry[];
+  /** The end of the menu More faults. */
+  readonly faultMenu?: () => MenuEntry[];
   /** The end of the menu Cluster in the desktop shell. `node` is the selected one. */
   readonly menuBar?: (node: string | null) => readonly Spot[];
   readonly nodeMenu?: (node: string) => MenuEntry[];

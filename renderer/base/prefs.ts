@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { parseJson } from "../../shared/text/json.ts";
-import type { ViewId } from "./view.ts";
 
 export const themes = ["system", "light", "dark", "projector"] as const;
 export type Theme = (typeof themes)[number];
@@ -27,8 +26,6 @@ const prefsSchema = z.object({
   axis: z.union([z.literal(1), z.literal(2), z.literal(3)]),
   /** "views" is everything below the timeline. */
   hidden: z.object({ cluster: isHidden, views: isHidden, inspector: isHidden }),
-  /** The view that stands below the timeline instead of the usual ones; null for none. */
-  view: z.string().nullable(),
   /** The shares of the parts beside each border, in per cent. */
   sizes: z.record(z.string(), sizesSchema),
 });
@@ -43,7 +40,6 @@ export const firstPrefs: Prefs = {
   causes: "data",
   axis: 1,
   hidden: { cluster: false, views: false, inspector: false },
-  view: null,
   sizes: {},
 };
 
@@ -61,10 +57,10 @@ export function samePrefs(a: Prefs, b: Prefs): boolean {
 const storageKey = "lightcone.window.1";
 
 /** Reads the remembered settings field by field. If a value does not fit this version, the default is used. */
-export function loadPrefs(storage: Pick<Storage, "getItem">, viewIds: readonly ViewId[]): Prefs {
+export function loadPrefs(storage: Pick<Storage, "getItem">): Prefs {
   const kept = parseJson(storage.getItem(storageKey) ?? "null");
   if (typeof kept !== "object" || kept === null) return firstPrefs;
-  const fields = Object.entries({ ...prefsSchema.shape, view: z.enum(viewIds) }).map(([name, schema]) => {
+  const fields = Object.entries(prefsSchema.shape).map(([name, schema]) => {
     const parsed = schema.safeParse((kept as Record<string, unknown>)[name]);
     return [name, parsed.success ? parsed.data : firstPrefs[name as keyof Prefs]];
   });

@@ -84,6 +84,8 @@ export interface LabStore extends Prefs {
   readonly mode: Mode;
   /** What the Lab showed before a kind's place put its run there. */
   readonly modeBehind: Mode;
+  /** The recording that the user has left for the live cluster. The top bar leads back to it. */
+  readonly leftRecording: SessionInfo | null;
   /** Id of the session that is shown; null before the first one. */
   readonly session: string | null;
   /**
@@ -131,6 +133,8 @@ export interface LabStore extends Prefs {
   /** The timeline goes to this range whenever it is set. */
   readonly frame: Frame | null;
   readonly place: PlaceName;
+  /** The view that is open below the timeline; null for the first tab. */
+  readonly view: ViewId | null;
   /** What has the room of the others as well: the open view, the timeline or the inspector. */
   readonly enlarged: "view" | "timeline" | "inspector" | null;
   /** True while the inspector shows the answer to a "why". */
@@ -154,6 +158,10 @@ export interface LabStore extends Prefs {
   /** Opens a recorded session instead of the live one. */
   readonly openRecorded: (session: SessionInfo) => void;
   readonly backToLive: () => void;
+  /** Opens the Lab on the live cluster, if there is one. */
+  readonly openLab: () => void;
+  /** Stops showing or offering these recordings, before they are deleted. */
+  readonly closeRecordings: (ids: readonly string[]) => void;
   readonly select: (selection: Selection | null) => void;
   readonly setCursor: (cursor: TimeMs | null) => void;
   readonly follow: (following: boolean) => void;
@@ -222,6 +230,12 @@ export const isGoingOn = ({ mode }: LabStore): boolean => mode.kind === "live" |
 /** True while the lab has no cluster, because it was started to show a recording. */
 export const lacksCluster = ({ lab }: Pick<LabStore, "lab">): boolean => lab?.session.id === "";
 
+/** The recording that takes the place of the live cluster, also while a kind's place shows a run of its own. */
+export function recordingInLab({ mode, modeBehind, session }: LabStore): SessionInfo | null {
+  const own = isPageRun(session) ? modeBehind : mode;
+  return own.kind === "recorded" ? own.session : null;
+}
+
 /** False in Sketch and Report, which have something of their own to save, and in a kind's place before a run. */
 export const isSessionInFront = ({ place, session }: LabStore): boolean =>
   place !== "sketch" && place !== "report" && (!isKindPlace(place) || isPageRun(session));
@@ -266,6 +280,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   lab: null,
   mode: { kind: "live" },
   modeBehind: { kind: "live" },
+  leftRecording: null,
   session: null,
   loading: null,
   rates: { eventsPerSecond: 0, behindMs: 0 },
@@ -284,6 +299,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   marked: new Set(),
   frame: null,
   place: "lab",
+  view: null,
   enlarged: null,
   isAsking: false,
   overlay: null,
@@ -296,12 +312,23 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   openRecorded: (session) =>
     set({
       mode: { kind: "recorded", session },
+      leftRecording: null,
       place: "lab",
       enlarged: null,
       isAsking: false,
       slides: get().slides === "shown" ? "shown" : "wanted",
     }),
   backToLive: () => set({ mode: { kind: "live" }, isAsking: false, slides: "off" }),
+  openLab() {
+    const leftRecording = recordingInLab(get());
+    if (leftRecording === null || lacksCluster(get())) return get().openPlace("lab");
+    set({ mode: { kind: "live" }, leftRecording, place: "lab", isAsking: false, slides: "off" });
+  },
+  closeRecordings(ids) {
+    const { mode, leftRecording, backToLive } = get();
+    if (mode.kind === "recorded" && ids.includes(mode.session.id)) backToLive();
+    if (leftRecording !== null && ids.includes(leftRecording.id)) set({ leftRecording: null });
+  },
   select: (selection) =>
     set({
       selection,

@@ -1,6 +1,5 @@
 /** The conditions, in a line below the cluster's description. The live bar has its own signs for speed and rate. */
 import { conditionsIn, describeConditions, withoutHeadline } from "../../shared/trace/conditions.ts";
-import { plural } from "../base/format.ts";
 import { useLab } from "../base/store.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import styles from "./lab-bar.module.css";
@@ -10,13 +9,10 @@ export function BarConditions() {
   const eventLog = useLab((state) => state.eventLog);
   const isLive = useLab(({ mode }) => mode.kind === "live");
   const isWhole = useLab(({ cursor }) => cursor === null) && !isLive;
-  const load = useLab(({ lab }) => (isLive && lab?.load.running === true ? lab.load : null));
   const conditions = withoutHeadline(conditionsIn(eventLog, isWhole ? undefined : { from: at, to: at }));
   const words = [
-    ...(load?.skipped === undefined ? [] : [`${plural(load.skipped, "request")} skipped`]),
     ...describeConditions(conditions.filter(({ kind }) => kind === "setting")),
     ...(isLive ? [] : describeConditions(conditions.filter(({ kind }) => kind !== "setting"))),
-    ...(load === null || load.to === "all" ? [] : ["load to running nodes"]),
   ];
   if (words.length === 0) return null;
   return (

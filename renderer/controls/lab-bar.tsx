@@ -19,8 +19,10 @@ import { FaultChips } from "../actions/fault-chip.tsx";
 import { useSize } from "../base/ui/use-size.ts";
 import { plural } from "../base/format.ts";
 import { ClusterMenu } from "./cluster-menu.tsx";
-import { useClusterText } from "./describe-cluster.ts";
+import { useClusterWords } from "./describe-cluster.ts";
 import { HealButton, NodeButton } from "./fault-buttons.tsx";
+import { FaultMenu } from "./fault-menu.tsx";
+import { LoadMenu } from "./load-menu.tsx";
 import styles from "./lab-bar.module.css";
 import { PartitionButton } from "./partition-button.tsx";
 import { PaceChoice } from "./pace-choice.tsx";
@@ -34,6 +36,7 @@ export function LabBar() {
 function LiveBar() {
   const faults = useFaults();
   const hasKeys = useFeature("keys");
+  const hasLoad = useFeature("load");
   const { buttons } = useLab(liveKind);
   const hasActions = useLab(({ lab }) => lab !== null && buttons?.hasActions(lab));
   useEffect(() => registerCommands(requestCommands), []);
@@ -42,24 +45,22 @@ function LiveBar() {
     <section className={styles["bar"]} aria-label="Lab controls">
       <SimulatedSign />
       <JoinedSign />
-      <ClusterMenu />
-      {hasKeys && (
-        <div className={styles["buttons"]}>
-          <RequestButton form="put" label="Write" />
-          <RequestButton form="get" label="Read" />
-        </div>
-      )}
-      {buttons && hasActions && (
-        <div className={styles["buttons"]}>
-          <buttons.Actions />
-        </div>
-      )}
+      <div className={styles["buttons"]}>
+        <ClusterMenu />
+      </div>
+      <div className={styles["buttons"]}>
+        {hasKeys && <RequestButton form="put" label="Write" />}
+        {hasKeys && <RequestButton form="get" label="Read" />}
+        {buttons && hasActions && <buttons.Actions />}
+        {hasLoad && <LoadMenu />}
+      </div>
       <div className={styles["buttons"]}>
         <NodeButton id="node.kill" />
         {buttons?.Faults && <buttons.Faults />}
         <NodeButton id="node.pause" />
         <NodeButton id="node.restart" />
         <PartitionButton />
+        <FaultMenu />
         <HealButton />
       </div>
       <div className={styles["rest"]}>
@@ -94,15 +95,15 @@ function JoinedSign() {
 
 /** It stands inside the bar of the recording. An imported log has neither a cluster nor faults. */
 function RecordedBar() {
-  const text = useClusterText();
+  const words = useClusterWords();
   const faults = useFaults();
-  if (text === null && faults.length === 0) return null;
+  if (words === null && faults.length === 0) return null;
   return (
     <section className={styles["recorded"]} aria-label="Cluster and faults">
-      {text !== null && (
+      {words !== null && (
         <p className={styles["cluster"]} data-alone={faults.length === 0}>
           <span>
-            {text}
+            {[words.name, words.settings].filter(Boolean).join(" · ")}
             <BarConditions />
           </span>
         </p>
@@ -153,11 +154,11 @@ function ChipRow({ faults }: { readonly faults: readonly Fault[] }) {
     </button>
   );
   return (
-    <div ref={row} className={styles["chips"]}>
+    <div ref={row} className={styles["chips"]} data-few={faults.length <= 2}>
       <FaultChips isRow label="Faults in force" faults={faults.slice(0, count)} />
       {/* An open list stays while the row is fitted again. */}
       {(more > 0 || isOpen) && (
-        <Popover label="More faults" button={button} isOpen={isOpen} onOpenChange={setOpen}>
+        <Popover label="Active faults" button={button} isOpen={isOpen} onOpenChange={setOpen}>
           <FaultChips label="More faults in force" faults={faults.slice(count)} />
         </Popover>
       )}

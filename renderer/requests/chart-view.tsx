@@ -4,33 +4,14 @@ import { caveats } from "../../shared/trace/impact/table.ts";
 import { runCommand } from "../base/commands.ts";
 import { ConditionsNote } from "../base/conditions-note.tsx";
 import { useFeature } from "../base/features.ts";
-import { isImported } from "../base/session/imported.ts";
-import { useOutline } from "../base/session/use-outline.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import styles from "./chart.module.css";
 import { RequestsChart } from "./chart.tsx";
+import { keepChart } from "./follow-faults.ts";
 import { openFault, openRequest } from "./open.ts";
 import { useChart } from "./use-chart.ts";
-
-/** For the title row of the timeline. It appears with the first request. */
-export function RequestsButton() {
-  const hasClients = useOutline().counts.requests > 0;
-  const isOffered = useLab((state) => state.place === "lab" && state.lecture === "off" && !isImported(state));
-  if (!hasClients || !isOffered) return null;
-  return (
-    <Button
-      variant="quiet"
-      icon={ChartScatter}
-      aria-label="Requests"
-      title="Requests: failures and latencies over the whole session"
-      onClick={() => labStore.getState().openView("chart", { isEnlarged: true })}
-    >
-      <span className={styles["word"]}>Requests</span>
-    </Button>
-  );
-}
 
 function NoRequests() {
   const isLive = useLab(({ mode }) => mode.kind === "live");
@@ -64,7 +45,7 @@ export function ChartView() {
   if (chart === null || chart.sums.requests === 0) return <NoRequests />;
   const notes = chart.witnesses.flatMap((witness) => caveats[witness]);
   return (
-    <div className={styles["view"]}>
+    <div className={styles["view"]} onPointerDownCapture={keepChart} onFocusCapture={keepChart}>
       <ConditionsNote {...chart.span} known={chart.conditions} />
       <RequestsChart
         charted={chart}

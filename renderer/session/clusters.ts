@@ -51,8 +51,8 @@ export function offerBack(text: string, before: string): void {
 
 /** Deletes the data that the plan names. If something cannot be deleted, shows the error and continues. */
 export async function tidyUp({ clusters, sessions, bytes }: TidyPlan): Promise<void> {
-  const { run, mode, backToLive } = labStore.getState();
-  if (mode.kind === "recorded" && sessions.some(({ id }) => id === mode.session.id)) backToLive();
+  const { run, closeRecordings } = labStore.getState();
+  closeRecordings(sessions.map(({ id }) => id));
   const answers: unknown[] = [];
   for (const { name } of clusters) answers.push(await run("cluster.delete", { cluster: name }));
   for (const { id } of sessions) answers.push(await run("session.delete", { session: id }));

@@ -1,16 +1,17 @@
-/** Keeps the subject, the moment and the selection of a tab over a reload. */
+/** Keeps the subject, the moment, the selection and the open view of a tab over a reload. */
 import { keepOverReload } from "../base/host/reload.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { chooseSubject } from "../base/subject.ts";
+import type { ViewId } from "../base/view.ts";
 
 const storageKey = "lightcone.subject.1";
 
-function keptOf({ session, eventLog, subject, cursor, selection, anchor, marked }: LabStore) {
-  return { session, first: eventLog.first, subject, cursor, selection, anchor, marked: [...marked] };
+function keptOf({ session, eventLog, subject, cursor, selection, anchor, marked, view }: LabStore) {
+  return { session, first: eventLog.first, subject, cursor, selection, anchor, marked: [...marked], view };
 }
 
 /** Must be called once. */
-export function keepSubjectOverReloads(): void {
+export function keepSubjectOverReloads(viewIds: readonly ViewId[]): void {
   const kept = keepOverReload(storageKey, () => keptOf(labStore.getState()));
   if (kept === null) return;
   const stop = labStore.subscribe(({ session, eventLog, loading, setCursor }) => {
@@ -21,5 +22,6 @@ export function keepSubjectOverReloads(): void {
     if (subject !== null) chooseSubject(subject, marked);
     if (cursor !== null) setCursor(cursor);
     if (selection !== null) labStore.setState({ selection, anchor });
+    if (viewIds.includes(kept.view ?? "")) labStore.setState({ view: kept.view });
   });
 }

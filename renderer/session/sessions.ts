@@ -62,8 +62,8 @@ export async function deleteSession(session: SessionInfo): Promise<void> {
     confirm: "Delete the recording",
   });
   if (!yes) return;
-  const { run, mode, backToLive } = labStore.getState();
-  if (mode.kind === "recorded" && mode.session.id === session.id) backToLive();
+  const { run, closeRecordings } = labStore.getState();
+  closeRecordings([session.id]);
   await run("session.delete", { session: session.id });
   await readSessions();
 }

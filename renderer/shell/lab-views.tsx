@@ -1,6 +1,7 @@
-/** The views below the timeline: the usual ones side by side, or the one that was opened. */
+/** The views below the timeline: their tabs, and the usual ones side by side or the one that was opened. */
 import { Maximize2, Minimize2, X } from "lucide-react";
 import { type CSSProperties, type FocusEvent, useEffect, useRef } from "react";
+import { showsDemonstration } from "../base/demonstration.ts";
 import { Lagging } from "../base/lagging.tsx";
 import { usedPointer } from "../base/pointer-focus.ts";
 import { labStore, useLab } from "../base/store.ts";
@@ -10,9 +11,13 @@ import { Choice } from "../base/ui/toggle.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import type { Part, View, ViewId } from "../base/view.ts";
 import { BackToPresent } from "../session/transport.tsx";
+import { WaitingPanel } from "../waiting/panel.tsx";
+import type { Contents } from "./contents.ts";
+import { LabGuard } from "./lab-guard.tsx";
+import { type Tab, ViewTabs } from "./view-tabs.tsx";
 import styles from "./lab-views.module.css";
 import { shrink } from "./view-commands.ts";
-import { type OpenView, shownAlone } from "./views.ts";
+import { hasTab, type OpenView, overviewId, shownAlone, tabViews, usualViews } from "./views.ts";
 import { behindText } from "../base/session/past.ts";
 
 const enlarge = (id: ViewId) => labStore.getState().openView(id, { isEnlarged: true });
@@ -34,7 +39,7 @@ function Enlarge({ view, id = view.id }: { readonly view: View; readonly id?: Vi
   );
 }
 
-export function UsualViews({ views }: { readonly views: readonly View[] }) {
+function UsualViews({ views }: { readonly views: readonly View[] }) {
   const shares = views[1]?.shares?.map((share) => `minmax(0, ${share}fr)`).join(" ");
   return (
     <div className={styles["row"]} style={{ "--lc-shares": shares } as CSSProperties}>
@@ -97,7 +102,7 @@ function Beside({ part }: { readonly part: Part }) {
 }
 
 /** `isUsual`: it has a place among the usual views, so that shrinking it is the same as closing it. */
-export function OpenedView({ open, isUsual }: { readonly open: OpenView; readonly isUsual: boolean }) {
+function OpenedView({ open, isUsual }: { readonly open: OpenView; readonly isUsual: boolean }) {
   const { view, parts, part } = open;
   const { id, title, named, Subtitle, Content } = view;
   const isEnlarged = useLab((state) => state.enlarged === "view");
@@ -128,7 +133,7 @@ export function OpenedView({ open, isUsual }: { readonly open: OpenView; readonl
       ) : (
         <Enlarge view={view} id={part?.id ?? id} />
       )}
-      {!(isEnlarged && isUsual) && (
+      {!hasTab(view) && !(isEnlarged && isUsual) && (
         <IconButton
           icon={X}
           label={`Close ${named}`}
@@ -155,5 +160,44 @@ export function OpenedView({ open, isUsual }: { readonly open: OpenView; readonl
         )}
       </Panel>
     </div>
+  );
+}
+
+const overview: Tab = { id: overviewId, title: "Overview" };
+const waiting: Tab = { id: "waiting", title: "Messages" };
+
+/** `usual`: the views of the overview. A view without a tab gets one while it is open. */
+export function LabViews(props: {
+  readonly contents: Contents;
+  readonly usual: readonly View[];
+  readonly open: OpenView | null;
+}) {
+  const { contents, usual, open } = props;
+  const hasWaiting = useLab(showsDemonstration);
+  const isWaiting = useLab(({ view }) => hasWaiting && open === null && view !== overviewId);
+  const isInSight = useLab((state) => state.place === "lab");
+  // An overview of one view is that view.
+  const [only] = usual.length === 1 ? usual : [];
+  const first = only === undefined || hasWaiting ? overview : { ...overview, title: only.title };
+  const shown = open?.view ?? (isWaiting ? waiting : first);
+  const others = tabViews(contents).filter((view) => (hasWaiting ? view.id !== "chart" : view !== only));
+  const fixed = hasWaiting ? [waiting, first, ...others] : [shown === only ? only : first, ...others];
+  return (
+    <ViewTabs
+      tabs={fixed.includes(shown) ? fixed : [...fixed, shown]}
+      shown={shown}
+      hasOwnRow={shown === overview}
+    >
+      <LabGuard subject="view">
+        {isInSight &&
+          (open !== null ? (
+            <OpenedView open={open} isUsual={usualViews(contents).includes(open.view)} />
+          ) : isWaiting ? (
+            <WaitingPanel views={usual} />
+          ) : (
+            <UsualViews views={usual} />
+          ))}
+      </LabGuard>
+    </ViewTabs>
   );
 }

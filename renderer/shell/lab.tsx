@@ -1,24 +1,23 @@
 /** The layout of the lab: its bar, the timeline, the views below it and the inspector beside them. */
 import { Network } from "lucide-react";
-import { type ReactNode, useSyncExternalStore } from "react";
+import { type ReactNode, useEffect, useSyncExternalStore } from "react";
 import { runCommand } from "../base/commands.ts";
 import { showsDemonstration } from "../base/demonstration.ts";
 import { isImported } from "../base/session/imported.ts";
-import { lacksCluster, useLab } from "../base/store.ts";
+import { labStore, lacksCluster, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { LabBar } from "../controls/lab-bar.tsx";
-import { WaitingPanel } from "../waiting/panel.tsx";
 import { StepRow } from "../waiting/step-bar.tsx";
 import { useContents } from "./contents.ts";
 import { InspectorColumn } from "./inspector-column.tsx";
 import { LabGuard } from "./lab-guard.tsx";
-import { OpenedView, UsualViews } from "./lab-views.tsx";
+import { LabViews } from "./lab-views.tsx";
 import styles from "./lab.module.css";
 import { RecordingBar } from "./recording-bar.tsx";
 import { Split } from "./split.tsx";
 import { TimelinePanel } from "./timeline-panel.tsx";
-import { openViewOf, usualViews } from "./views.ts";
+import { openViewOf, overviewId, usualViews } from "./views.ts";
 import { useIsProofShown } from "../base/shown-proof.ts";
 
 // One element, so that the timeline is not drawn again when a view opens.
@@ -85,34 +84,28 @@ function Layout() {
   const isImport = useLab(isImported);
   const hidden = useLab((state) => state.hidden);
   const enlarged = useLab((state) => state.enlarged);
-  const isInSight = useLab((state) => state.place === "lab");
   const open = openViewOf(
     useLab((state) => state.view),
     contents,
   );
-  const usual = usualViews(contents);
-  const shown = usual.filter(({ id }) => id !== "cluster" || !hidden.cluster);
+  const shown = usualViews(contents).filter(({ id }) => id !== "cluster" || !hidden.cluster);
   const isCovered = open !== null && enlarged === "view";
   // A proof takes the room of the usual views.
   const isProof = useIsProofShown();
   const hasWaiting = useLab(showsDemonstration);
+  // By hand begins with its messages, and ends with the overview.
+  useEffect(() => {
+    const { view, closeView } = labStore.getState();
+    if (view === overviewId || (hasWaiting && view === "chart")) closeView();
+  }, [hasWaiting]);
   const hasViews =
     !hidden.views &&
     enlarged !== "timeline" &&
     (open !== null || ((hasWaiting || shown.length > 0) && !isProof));
-  const Usual = hasWaiting ? WaitingPanel : UsualViews;
   // Enlarged, the view stays where it is in the tree, and so keeps its filters and what was typed into it.
   const views = (
     <div className={isCovered ? styles["layer"] : styles["whole"]}>
-      <LabGuard subject="view">
-        {" "}
-        {isInSight &&
-          (open === null ? (
-            <Usual views={shown} />
-          ) : (
-            <OpenedView open={open} isUsual={usual.includes(open.view)} />
-          ))}
-      </LabGuard>
+      <LabViews contents={contents} usual={shown} open={open} />
     </div>
   );
   const above = (
@@ -131,7 +124,7 @@ function Layout() {
           {hasViews && <div className={styles["views"]}>{views}</div>}
         </div>
       ) : (
-        <Split name={open !== null ? "view" : isImport ? "log" : "views"} second={hasViews ? views : null}>
+        <Split name={open === null && isImport ? "log" : "views"} second={hasViews ? views : null}>
           {above}
         </Split>
       )}

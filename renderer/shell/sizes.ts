@@ -3,11 +3,10 @@ import type { WindowCommand } from "../base/commands.ts";
 import { isImported } from "../base/session/imported.ts";
 import type { LabStore } from "../base/store.ts";
 
-/** The part below or right of each border. "view" is the one that was opened, "views" are the usual ones, and "log" is that of an import. */
+/** The part below or right of each border. "views" is what the tabs show, and "log" is that of an import. */
 export const borders = {
-  views: { isAcross: true, percent: 39, minPx: 120 },
+  views: { isAcross: true, percent: 43, minPx: 120 },
   log: { isAcross: true, percent: 27, minPx: 120 },
-  view: { isAcross: true, percent: 42, minPx: 120 },
   inspector: { isAcross: false, percent: 22.5, minPx: 240 },
   // In the place Algorithm: the run beside the code, and the verdict below the timeline.
   code: { isAcross: false, percent: 59, minPx: 320 },
@@ -38,8 +37,7 @@ const moving = (
   run: (state) => keepShare(state, borderOf(state), shareOf(state, borderOf(state)) + by),
 });
 
-const below = (state: LabStore): Border =>
-  state.view !== null ? "view" : isImported(state) ? "log" : "views";
+const below = (state: LabStore): Border => (state.view === null && isImported(state) ? "log" : "views");
 
 export const sizeCommands: readonly WindowCommand[] = [
   moving("size.timeline.more", "Make the timeline taller", below, -stepPercent),

@@ -30,7 +30,7 @@ const root = () => createRoot(document.querySelector("#lab")!);
 /** Opens the lab's window over a connection. Desktop shell, browser and exported page differ only in these arguments. */
 export function startWindow(connection: LabConnection, files: Files | null): void {
   const storage = pageStorage("localStorage");
-  if (storage !== null) labStore.setState(loadPrefs(storage, viewIds));
+  if (storage !== null) labStore.setState(loadPrefs(storage));
   applyTheme(labStore.getState().theme);
   onSystemTheme(() => applyTheme(labStore.getState().theme));
   labStore.subscribe((state, before) => {
@@ -45,7 +45,7 @@ export function startWindow(connection: LabConnection, files: Files | null): voi
   // These two follow their own addresses.
   if (!isPage && !isSite) followBrowserHistory();
   if (!isPage && !isSite) watchLab(connection);
-  keepSubjectOverReloads();
+  keepSubjectOverReloads(viewIds);
   followDowntimes();
   keepSlideOverReloads();
   root().render(

@@ -8,7 +8,6 @@ import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Panel } from "../base/ui/panel.tsx";
 import { Choice, WordChoice } from "../base/ui/toggle.tsx";
-import { RequestsButton } from "../requests/chart-view.tsx";
 import { ClocksChoice } from "../timeline/story/clocks-choice.tsx";
 import { TimelineMenu } from "../timeline/menus.tsx";
 import { useShownStory } from "../timeline/story/shown-story.ts";
@@ -85,7 +84,6 @@ function Tools() {
         value={detail}
         onChange={setDetail}
       />
-      <RequestsButton />
       <TimelineMenu />
     </>
   );

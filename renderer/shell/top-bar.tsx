@@ -1,16 +1,17 @@
 /** The bar at the top of every place: the places, the search, and what leaves the window. */
-import { Ellipsis } from "lucide-react";
+import { Ellipsis, History } from "lucide-react";
 import { useStore } from "zustand";
 import { useShallow } from "zustand/react/shallow";
 import { commandItem as item, findCommand, runCommand } from "../base/commands.ts";
 import { type KindPlace, kindPlace } from "../base/kind-views.ts";
 import type { Place } from "../base/places.ts";
 import { themes } from "../base/prefs.ts";
-import { type LabStore, labStore, useLab } from "../base/store.ts";
+import { type LabStore, labStore, lacksCluster, recordingInLab, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { useChecking } from "../history/checking.ts";
+import { openSession } from "../session/sessions.ts";
 import { SketchTools } from "../sketch/tools.tsx";
 import { TransferMenu } from "../transfer/transfer-menu.tsx";
 import { type Contents, useContents } from "./contents.ts";
@@ -19,7 +20,7 @@ import { Notices } from "./notices.tsx";
 import { SearchField } from "./search/search-field.tsx";
 import styles from "./top-bar.module.css";
 import { places, themeTitles } from "./view-commands.ts";
-import { isOffered, views } from "./views.ts";
+import { hasTab, isOffered, views } from "./views.ts";
 
 function PlaceLink({ name, title }: Place) {
   const isOpen = useLab((state) => state.place === name);
@@ -31,6 +32,34 @@ function PlaceLink({ name, title }: Place) {
     >
       {title}
     </button>
+  );
+}
+
+/** Lab leads to the live cluster. A recording that is open, or was left for the cluster, has a tab beside it. */
+function LabLinks({ title }: Place) {
+  const isOpen = useLab((state) => state.place === "lab");
+  const open = useLab((state) => (lacksCluster(state) ? null : recordingInLab(state)));
+  const recording = useLab((state) => open ?? (lacksCluster(state) ? null : state.leftRecording));
+  const isLesson = useLab(({ lab }) => recording !== null && lab?.studio.run?.session === recording.id);
+  const { openLab, openPlace } = labStore.getState();
+  return (
+    <>
+      <button type="button" aria-current={isOpen && open === null ? "page" : undefined} onClick={openLab}>
+        {title}
+      </button>
+      {recording !== null && (
+        <button
+          type="button"
+          className={styles["recording"]}
+          title={recording.name}
+          aria-current={isOpen && open !== null ? "page" : undefined}
+          onClick={() => (open === null ? void openSession(recording) : openPlace("lab"))}
+        >
+          <History aria-hidden />
+          {isLesson ? "Lesson run" : "Recording"}
+        </button>
+      )}
+    </>
   );
 }
 
@@ -53,6 +82,7 @@ function PlaceLinks() {
       {places.map((place) => {
         const own = kindPlace(place.name);
         if (own !== undefined) return <KindPlaceLink key={place.name} {...own} />;
+        if (place.name === "lab") return <LabLinks key={place.name} {...place} />;
         if (place.name === "report") return <ReportLink key={place.name} {...place} />;
         return !(isSite && place.needsInstall) && <PlaceLink key={place.name} {...place} />;
       })}
@@ -60,13 +90,13 @@ function PlaceLinks() {
   );
 }
 
-/** The one menu of the top bar: views, theme and help. */
+/** The one menu of the top bar: the views without a tab, theme and help. */
 function windowMenu(state: LabStore, contents: Contents): readonly MenuEntry[] {
   const named = (id: string, label: string) => item(id, state, undefined, label);
   return [
     { heading: "Views" },
     ...views
-      .filter((view) => isOffered(view, contents))
+      .filter((view) => !hasTab(view) && isOffered(view, contents))
       .map(({ id, title }) => ({ label: title, run: () => state.openView(id) })),
     named("show.outline", "What happened"),
     "separator",

@@ -12,7 +12,7 @@ import { pictureCommands } from "../transfer/picture.ts";
 import { viewSheet } from "../transfer/screen/sheets.ts";
 import { contentsOf } from "./contents.ts";
 import { sizeCommands } from "./sizes.ts";
-import { isOffered, openViewOf, usualViews, views } from "./views.ts";
+import { isOffered, openViewOf, overviewId, usualViews, views } from "./views.ts";
 
 export const places = placesWith(kindViews);
 
@@ -30,7 +30,10 @@ function enlargePointed(state: LabStore): void {
   const name = document.querySelector<HTMLElement>("[data-part]:hover")?.dataset["part"];
   const view = views.find(({ id }) => id === name);
   if (view === undefined) state.enlarge(name === "inspector" ? name : "timeline");
-  else state.openView(state.view ?? view.id, { isEnlarged: true });
+  else
+    state.openView(openViewOf(state.view, contentsOf(state)) === null ? view.id : state.view!, {
+      isEnlarged: true,
+    });
 }
 
 /** One of the usual views goes back to its place among the others. */
@@ -49,7 +52,8 @@ function escapeOf(state: LabStore): (() => void) | null {
   if (isKindPlace(state.place) && state.selection !== null) return () => state.select(null);
   if (state.place !== "lab") return null;
   if (state.enlarged !== null) return () => shrink(state);
-  if (!state.hidden.views && openViewOf(state.view, contentsOf(state)) !== null) return state.closeView;
+  const isOpen = state.view === overviewId || openViewOf(state.view, contentsOf(state)) !== null;
+  if (!state.hidden.views && isOpen) return state.closeView;
   if (state.selection !== null) return () => state.select(null);
   if (state.isAsking) return state.closeWhy;
   return state.subject?.span || state.step !== null ? state.showPresent : null;
@@ -238,7 +242,7 @@ export const viewCommands: readonly WindowCommand[] = [
     needsLab: true,
     needsInstall,
     checked: (state) => state.place === name && state.slides !== "shown",
-    run: (state) => state.openPlace(name),
+    run: (state) => (name === "lab" ? state.openLab() : state.openPlace(name)),
   })),
   ...themes.map((theme): WindowCommand => ({
     id: `theme.${theme}`,

@@ -89,6 +89,17 @@ export const viewIds = [...views, ...views.flatMap(({ parts = [] }) => parts)].m
 export const isOffered = ({ needs = [] }: Pick<View, "needs">, contents: Contents): boolean =>
   needs.every((need) => contents[need]);
 
+/** The usual views as something to open. They are the first tab, except by hand, where the waiting messages are. */
+export const overviewId: ViewId = "overview";
+
+const tabIds: readonly ViewId[] = ["storage", "chart", "keys", "events"];
+
+export const hasTab = ({ id }: View): boolean => tabIds.includes(id);
+
+/** The views of this session that have a tab, in the order of their tabs. */
+export const tabViews = (contents: Contents): readonly View[] =>
+  tabIds.map(viewWith).filter((view) => isOffered(view, contents));
+
 const usualMax = 3;
 
 /** The views below the timeline while none is open. A session that fits none has its events there. */
@@ -112,7 +123,7 @@ export interface OpenView {
 
 /** The view that an id opens, with its part. Null when the session has no such view. */
 export function openViewOf(id: ViewId | null, contents: Contents): OpenView | null {
-  if (id === null) return null;
+  if (id === null || id === overviewId) return null;
   const view = viewWith(id);
   if (!isOffered(view, contents)) return null;
   const parts = (view.parts ?? []).filter((part) => isOffered(part, contents));

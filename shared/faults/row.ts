@@ -61,7 +61,7 @@ export interface Row<Value, Action = object> {
 interface FaultMenu {
   /** The window's commands are "fault.NAME" for a node or a link, and "network.NAME". */
   readonly name: string;
-  /** The title of its list of nodes in the cluster's menu. */
+  /** The title of its list of nodes in the menu More faults. */
   readonly heading: string;
   /** More words by which the palette finds it. */
   readonly keywords: string;

@@ -234,10 +234,10 @@ export async function chartMillion(): Promise<void> {
     await page.getByRole("button", { name: "Open", exact: true }).evaluate(openAndWait);
     await idle(page);
     const { value, ...detail } = await page
-      .getByRole("button", { name: "Requests", exact: true })
+      .getByRole("tab", { name: "Requests", exact: true })
       .evaluate(async (button: HTMLElement) => {
         const start = performance.now();
-        button.click();
+        button.focus();
         while (performance.now() - start < 30_000) {
           await new Promise(requestAnimationFrame);
           const chart = document.querySelector('[data-part="chart"] [role="slider"]');

@@ -17,7 +17,9 @@ export function Panel(props: {
   return (
     <section className={styles["panel"]} aria-label={props.title} data-part={props.name}>
       <header className={styles["head"]}>
-        <h2 className={styles["title"]}>{props.title}</h2>
+        <h2 className={styles["title"]} data-panel-title>
+          {props.title}
+        </h2>
         {props.choice}
         <div className={styles["subtitle"]}>{props.subtitle}</div>
         <div className={styles["tools"]}>{props.toolbar}</div>

@@ -85,9 +85,9 @@ export const storeViews: KindViews<Fact> = {
   faultsOfNode: raftCommandsOf,
   clusterMenu() {
     const state = labStore.getState();
-    if (state.isSite) return raftMenu();
-    return [...raftMenu(), "separator", commandItem("snapshots", state), commandItem("speed", state)];
+    return state.isSite ? [] : [commandItem("snapshots", state), commandItem("speed", state)];
   },
+  faultMenu: raftMenu,
   menuBar: (node) => [
     submenu(
       "Raft",

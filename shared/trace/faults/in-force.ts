@@ -38,6 +38,8 @@ type Of<Kind extends Interval["kind"]> = Extract<Interval, { kind: Kind }>;
 
 /** More links than this with the same fault are counted instead of named. */
 const linksNamedMax = 4;
+/** The lab records the links of one command within this time. */
+const togetherMs = 100;
 
 /** In the order of time. The first has no fault, and begins before the session. */
 export const periodsOf = oncePer((all: readonly Interval[]): readonly Period[] => {
@@ -209,11 +211,21 @@ function linkFaults(period: Period): Fault[] {
   ];
 }
 
-/** Both directions between two nodes are one fault. So are many links, which were hardly made one by one. */
+/**
+ * Both directions between two nodes are one fault. So are such pairs that were set together, and many links, which were
+ * hardly made one by one.
+ */
 function byPair(intervals: readonly Of<"link">[]): (readonly string[])[] {
-  const links = intervals.map(({ link }) => link);
-  const pairs = [...Map.groupBy(links, (link) => link.split(">").sort().join()).values()];
-  return pairs.length > linksNamedMax ? [links] : pairs;
+  const pairs = [...Map.groupBy(intervals, ({ link }) => link.split(">").sort().join()).values()];
+  const groups: Of<"link">[][] = [];
+  for (const pair of pairs) {
+    const latest = groups.at(-1) ?? [];
+    const isNear = latest.some(({ from }) => Math.abs(pair[0]!.from - from) <= togetherMs);
+    const isTogether = isNear && pair.length > 1 && latest.length > 1;
+    if (isTogether) latest.push(...pair);
+    else groups.push(pair);
+  }
+  return (pairs.length > linksNamedMax ? [intervals] : groups).map((group) => group.map(({ link }) => link));
 }
 
 const joined = (parts: readonly (string | false)[]) => parts.filter(Boolean).join(", ");

@@ -1,8 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { firstPrefs, loadPrefs, prefsOf, samePrefs, savePrefs } from "../../../renderer/base/prefs.ts";
 
-const viewIds = ["ring", "log"];
-
 function storage() {
   const kept = new Map<string, string>();
   return {
@@ -22,26 +20,26 @@ describe("what the window remembers", () => {
       sizes: { inspector: { second: 30 } },
     };
     savePrefs(place, prefs);
-    expect(loadPrefs(place, viewIds)).toEqual(prefs);
+    expect(loadPrefs(place)).toEqual(prefs);
   });
 
   it("is the first one when nothing, or nonsense, was kept", () => {
     const place = storage();
-    expect(loadPrefs(place, viewIds)).toEqual(firstPrefs);
+    expect(loadPrefs(place)).toEqual(firstPrefs);
     savePrefs(place, firstPrefs);
     const [key] = [...place.kept.keys()];
     for (const text of ["{", "null", "[]", '"x"', "7"]) {
       place.kept.set(key!, text);
-      expect(loadPrefs(place, viewIds)).toEqual(firstPrefs);
+      expect(loadPrefs(place)).toEqual(firstPrefs);
     }
   });
 
   it("replaces only the fields that another version left unreadable", () => {
     const place = storage();
-    savePrefs(place, { ...firstPrefs, theme: "dark", view: "log" });
+    savePrefs(place, { ...firstPrefs, theme: "dark", detail: "messages" });
     const [key] = [...place.kept.keys()];
-    place.kept.set(key!, place.kept.get(key!)!.replace('"log"', '"gone"'));
-    expect(loadPrefs(place, viewIds)).toEqual({ ...firstPrefs, theme: "dark" });
+    place.kept.set(key!, place.kept.get(key!)!.replace('"messages"', '"gone"'));
+    expect(loadPrefs(place)).toEqual({ ...firstPrefs, theme: "dark" });
   });
 
   it("takes what still applies from the settings of version 0.1", () => {
@@ -56,12 +54,11 @@ describe("what the window remembers", () => {
       sizes: { "columns:side+centre": { side: 30, centre: 70 } },
       cardsClosed: true,
     };
-    expect(loadPrefs({ getItem: () => JSON.stringify(old) }, viewIds)).toMatchObject({
+    expect(loadPrefs({ getItem: () => JSON.stringify(old) })).toMatchObject({
       theme: "dark",
       causes: "everything",
       axis: 3,
       hidden: { cluster: false, views: false, inspector: true },
-      view: null,
     });
   });
 

@@ -1,6 +1,6 @@
 /** The clicks of docs/tutorials/first-experiment.md, for its test and its pictures. */
 import type { Locator, Page } from "playwright-core";
-import { liveSign, outlineRow } from "../shell/ways.ts";
+import { loadMenu, outlineRow } from "../shell/ways.ts";
 
 const click = (within: Page | Locator, name: string): Promise<void> =>
   within.getByRole("button", { name, exact: true }).click();
@@ -12,8 +12,7 @@ export const settingsTable = (page: Page): Locator => page.getByRole("main", { n
 export async function cutUnderLoad(page: Page, wait: (isCut: boolean) => Promise<unknown>): Promise<void> {
   const bar = page.getByRole("region", { name: "Lab controls" });
   await click(bar, "Real speed");
-  await liveSign(page, 5).click();
-  await page.getByRole("menuitem", { name: "Rate of the load" }).click();
+  await loadMenu(page).click();
   await page.getByRole("menu").getByText("20", { exact: true }).click();
   await wait(false);
   await click(bar, "Partition");
@@ -21,10 +20,11 @@ export async function cutUnderLoad(page: Page, wait: (isCut: boolean) => Promise
   await wait(true);
   await click(bar, "Heal");
   await wait(false);
-  await liveSign(page, 5).click();
+  await loadMenu(page).click();
   await page.getByRole("menuitem", { name: "Pause the load" }).click();
   await outlineRow(page, /nodes 4, 5 cut off/i).click();
   await page.getByRole("rowheader", { name: "at nodes 4, 5" }).first().waitFor();
+  await page.getByRole("tab", { name: "Requests", selected: true }).waitFor();
 }
 
 export async function openSettings(page: Page): Promise<void> {

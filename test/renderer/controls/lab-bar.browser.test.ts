@@ -29,10 +29,10 @@ async function write(value: string, ...options: string[]): Promise<void> {
 afterEach(() => expect(real.complaints).toEqual([]));
 
 describe("the lab bar", () => {
-  it("has eleven controls, and makes a conflict by hand that the key's inspector explains", async () => {
+  it("has thirteen controls, and makes a conflict by hand that the key's inspector explains", async () => {
     const { page, running } = real;
     const axe = new Axe(real);
-    expect(await bar().locator("button, input, [tabindex]").count()).toBe(11);
+    expect(await bar().locator("button, input, [tabindex]").count()).toBe(13);
     await bar().getByRole("button", { name: "Store · 3 nodes · N 3, R 2, W 2" }).waitFor();
     await write("bread", "W 3");
     await outlineRow(page, /write cart = bread.* ok/).waitFor();
@@ -182,12 +182,25 @@ describe("the lab bar", () => {
       { pace: "slow" },
       { pace: "real" },
     ]);
-    await bar()
-      .getByRole("button", { name: /^Store/ })
-      .click();
-    await choose("Block or slow a link");
-    await choose("node-1");
-    await page.getByRole("menu", { name: "node-1" }).getByRole("menuitem", { name: "node-3" }).click();
+    for (const [scope, count] of [
+      ["All links", 6],
+      ["Between two groups", 4],
+    ] as const) {
+      await press("More faults");
+      await choose("Block or slow links…");
+      await form().getByRole("radio", { name: scope }).click();
+      await form().getByLabel("Delivered twice, %").fill("10");
+      await real.button(`Set ${count} links`).click();
+      await expect.poll(chips).toEqual([expect.stringContaining(`${count} links: `)]);
+      await outlineRow(page, new RegExp(`${count} links: .*10 %`)).waitFor();
+      await bar()
+        .getByRole("button", { name: /^End: / })
+        .click();
+      await hasChips();
+    }
+    await press("More faults");
+    await choose("Block or slow links…");
+    await form().getByLabel("To", { exact: true }).selectOption("node-3");
     await form().getByLabel("Lost, %").selectText();
     // Digit by digit, because the field must keep the focus when its value leaves zero.
     await page.keyboard.type("25\n");
@@ -223,6 +236,15 @@ describe("the lab bar", () => {
     await recorded.getByText("node-1 cut off").waitFor();
     await recorded.getByText("Store · 3 nodes").waitFor();
     expect(await recorded.getByRole("button").or(bar()).count()).toBe(0);
+
+    const current = page.getByRole("navigation", { name: "Places" }).locator("[aria-current]");
+    expect(await current.innerText()).toBe("Recording");
+    await real.goTo("Lessons");
+    await real.goTo("Lab");
+    await bar().waitFor();
+    expect(await current.innerText()).toBe("Lab");
+    await real.button("Recording").click();
+    await recorded.getByText("node-1 cut off").waitFor();
   });
 });
 

@@ -115,13 +115,18 @@ describe("a joined cluster", () => {
     await page.getByRole("tooltip").getByText("--allow-faults").waitFor({ state: "attached" });
     await page.keyboard.press("k");
     await sees(refusals["node.kill"]!);
-    await liveSign(page).click();
-    for (const name of ["Add a node", "Remove a node", "Block or slow a link"])
-      expect(await page.getByRole("menuitem", { name }).getAttribute("aria-description"), name).toMatch(
-        /\.$/,
-      );
-    await page.keyboard.press("Escape");
-    await page.getByRole("menu").waitFor({ state: "detached" });
+    for (const [menu, names] of [
+      [liveSign(page), ["Add a node", "Remove a node"]],
+      [control("More faults"), ["Block or slow links…"]],
+    ] as const) {
+      await menu.click();
+      for (const name of names)
+        expect(await page.getByRole("menuitem", { name }).getAttribute("aria-description"), name).toMatch(
+          /\.$/,
+        );
+      await page.keyboard.press("Escape");
+      await page.getByRole("menu").waitFor({ state: "detached" });
+    }
     await page.keyboard.press("ControlOrMeta+Shift+P");
     await page.keyboard.type("Add a node");
     await page.getByRole("option", { name: refusals["node.add"]! }).first().waitFor();

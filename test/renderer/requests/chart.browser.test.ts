@@ -3,7 +3,7 @@ import axe from "axe-core";
 import { expect, it } from "vitest";
 import { violationsIn } from "../shell/axe.ts";
 import { useSimulatedWindow } from "../shell/real-window.ts";
-import { subjectButton } from "../shell/ways.ts";
+import { subjectButton, viewTab } from "../shell/ways.ts";
 
 const real = useSimulatedWindow(3);
 
@@ -32,7 +32,8 @@ it("is one click from the timeline, follows the lab, and leads to a fault's row 
     .getByRole("button", { name: "Open" })
     .click();
   await real.button("Back to live").waitFor();
-  await real.button("Requests").click();
+  await viewTab(page, "Requests").click();
+  await real.enlarge("chart");
   await view.getByRole("button", { name: "node-3 killed" }).click();
   await chosen.getByText("node-3 killed").first().waitFor();
   await view.locator("[data-cursor]").waitFor();

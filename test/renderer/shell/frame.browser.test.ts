@@ -2,6 +2,7 @@
 import type { Locator, Page } from "playwright-core";
 import { beforeEach, describe, expect, it } from "vitest";
 import { useSimulatedWindow } from "./real-window.ts";
+import { viewTab } from "./ways.ts";
 
 const isFocused = (locator: Locator) => locator.evaluate((element) => element === document.activeElement);
 
@@ -36,7 +37,7 @@ describe("the frame", () => {
   const heightOf = async (name: string) => (await boxOf(name)).height;
   const theme = () => page.evaluate(() => document.documentElement.dataset["theme"]);
 
-  it("shows timeline, cluster, ring, Merkle diff and the faults without a click, with at most 35 controls", async () => {
+  it("shows timeline, cluster, ring, Merkle diff and the faults without a click, with at most 42 controls", async () => {
     await page.setViewportSize({ width: 1440, height: 900 });
     await idle();
     for (const name of ["timeline", "cluster", "ring", "merkle", "inspector"]) {
@@ -46,17 +47,27 @@ describe("the frame", () => {
       expect(y + height, name).toBeLessThanOrEqual(900);
     }
     expect(await heightOf("timeline")).toBeGreaterThan(900 / 2);
-    for (const name of ["Kill", "Partition", "Restart"])
+    for (const name of ["Load: off", "Kill", "Partition", "Restart", "More faults"])
       expect(await button(name).isVisible(), name).toBe(true);
     const controls = await page.evaluate(controlsInSight);
-    expect(controls.length, controls.join(" | ")).toBeLessThanOrEqual(35);
+    expect(controls.length, controls.join(" | ")).toBeLessThanOrEqual(42);
+
+    await page.setViewportSize({ width: 1366, height: 768 });
+    const bar = page.getByRole("region", { name: "Lab controls" });
+    const { height } = (await bar.boundingBox())!;
+    await real.running.call("partition.make", { kind: "isolate", node: "node-3" });
+    await real.running.call("node.kill", { node: "node-2" });
+    await expect
+      .poll(() => bar.getByRole("listitem").allInnerTexts())
+      .toEqual(["node-3 cut off", "node-2 killed"]);
+    expect((await bar.boundingBox())!.height).toBe(height);
     expect(complaints).toEqual([]);
   });
 
   it("opens a view below the timeline, enlarges it, and goes back by Escape, one step at a time", async () => {
     await real.command("Select node-2");
-    await button("View and help").click();
-    await page.getByRole("menuitem", { name: "Events" }).click();
+    await viewTab(page, "Overview").press("ArrowLeft");
+    await expect.poll(() => isFocused(viewTab(page, "Events"))).toBe(true);
     await page.getByRole("table", { name: "Events" }).waitFor();
     expect(await panel("ring").count()).toBe(0);
     await page.getByRole("radio", { name: "SQL" }).click();
@@ -127,13 +138,13 @@ describe("the frame", () => {
     expect((await real.running.node("node-2")).status).toBe("running");
   });
 
-  it("comes back as it was left: theme, view, sizes, inspector", async () => {
+  it("comes back from a reload as it was left: theme, view, sizes, inspector", async () => {
     await real.command("Theme: projector");
     await page.keyboard.press("ControlOrMeta+i");
     await panel("inspector").waitFor({ state: "detached" });
     await real.openView("log");
     const before = await heightOf("events");
-    const border = (await page.locator('[data-border="view"]').boundingBox())!;
+    const border = (await page.locator('[data-border="views"]').boundingBox())!;
     await page.mouse.move(200, border.y);
     await page.mouse.down();
     await page.mouse.move(200, border.y - 60);
@@ -149,5 +160,6 @@ describe("the frame", () => {
     expect(await panel("inspector").count()).toBe(0);
     await real.command("Three things to try");
     await panel("cards").waitFor();
+    expect(await page.evaluate(() => localStorage.getItem("lightcone.window.1"))).not.toContain('"view"');
   });
 });

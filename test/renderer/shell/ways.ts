@@ -6,7 +6,7 @@ import type { Detail } from "../../../renderer/base/prefs.ts";
 export type PlaceTitle = "Lab" | "Lessons" | "Sketch" | "Algorithm" | "Recordings" | "Hunts";
 
 export const goTo = (page: Page, place: PlaceTitle): Promise<void> =>
-  page.getByRole("navigation", { name: "Places" }).getByRole("button", { name: place }).click();
+  page.getByRole("navigation", { name: "Places" }).getByRole("button", { name: place, exact: true }).click();
 
 /** The list in the place Lessons that has every scenario file, with its seed and both ways to run it. */
 export async function listScenarios(page: Page): Promise<void> {
@@ -17,6 +17,12 @@ export async function listScenarios(page: Page): Promise<void> {
 /** The menu of the cluster. It is in sight while the lab shows the live cluster. */
 export const liveSign = (page: Page, nodes: number | null = null): Locator =>
   page.getByRole("button", { name: new RegExp(String.raw`\b${nodes ?? String.raw`\d+`} nodes?\b`) }).first();
+
+/** The menu Load, whose name says its state. */
+export const loadMenu = (page: Page): Locator => page.getByRole("button", { name: /^Load: / });
+
+/** A tab below the timeline. */
+export const viewTab = (page: Page, name: string): Locator => page.getByRole("tab", { name, exact: true });
 
 /** The word under a node of the cluster's picture: "killed" or "paused". */
 export const statusInCluster = (page: Page, status: string): Locator =>

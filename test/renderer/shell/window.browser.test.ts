@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { beforeEach, describe, expect, it } from "vitest";
 import type { RunningLab } from "../../main/lab/running-lab.ts";
 import { useRealWindow, useSimulatedWindow } from "./real-window.ts";
-import { statusInCluster, undoOffered } from "./ways.ts";
+import { loadMenu, statusInCluster, undoOffered } from "./ways.ts";
 
 describe("the window", () => {
   const real = useSimulatedWindow();
@@ -68,18 +68,17 @@ describe("the window", () => {
   it("runs and holds the load with Space, also right after a button was clicked", async () => {
     await real.enlarge("ring");
     await page.keyboard.press("Space");
-    await real.live().getByText("ops/s").waitFor();
+    await loadMenu(page).getByText("ops/s").waitFor();
     await expect.poll(isLoaded).toBe(true);
     await page.keyboard.press("Space");
-    await real.live().getByText("ops/s").waitFor({ state: "detached" });
+    await loadMenu(page).getByText("ops/s").waitFor({ state: "detached" });
     await expect.poll(isLoaded).toBe(false);
   });
 
-  it("chooses the load in the menu of the cluster", async () => {
-    await real.live().click();
-    await page.getByRole("menuitem", { name: "Rate of the load" }).click();
+  it("chooses the load in its menu", async () => {
+    await real.button("Load: off").click();
     await page.getByRole("menuitemcheckbox", { name: "20", exact: true }).click();
-    await real.live().getByText("20 ops/s").waitFor();
+    await real.button("Load: 20 ops/s").waitFor();
     expect((await running.state()).load).toMatchObject({ running: true, opsPerSecond: 20, to: "all" });
     await page.keyboard.press("ControlOrMeta+z");
     await expect.poll(isLoaded).toBe(false);

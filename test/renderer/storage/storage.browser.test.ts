@@ -95,7 +95,7 @@ describe("a node's storage in the window", () => {
     await storage()
       .getByRole("button", { name: /in the timeline$/ })
       .click();
-    await button("Close the storage").click();
+    await real.page.getByRole("tab", { name: "Overview" }).click();
     await button("Show its record in the log").click();
     await chosen("cart = eggs copy from node-1").waitFor();
 

@@ -79,7 +79,7 @@ it("names an obstacle, and says why the time has stopped", async () => {
 it("lets a stated time pass, or cancels it, while the load rests", async () => {
   await enterByHand(real.page);
   await real.running.call("load.set", { running: true });
-  await real.page.getByRole("button", { name: /^Store.*load rests/ }).waitFor();
+  await real.page.getByRole("button", { name: "Load: paused" }).waitFor();
   await panel().getByRole("combobox").selectOption("up to 100 ms");
   await real.button("Let time pass").click();
   await says("100 ms passed, and nothing new waits.");

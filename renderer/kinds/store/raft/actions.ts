@@ -143,7 +143,7 @@ export const raftCommands: readonly WindowCommand[] = commandsOf(groupActions);
 export const raftCommandsOf = (node: string): WindowCommand[] =>
   commandsOf((group) => memberActions(group, node));
 
-/** The submenu of the cluster's menu. A cluster without strong keys has no Raft group, and no such menu. */
+/** The submenu of More faults. A cluster without strong keys has no Raft group, and no such menu. */
 export function raftMenu(): MenuEntry[] {
   if (groupsNow().length === 0) return [];
   const members = forEachNode(({ id }) => {

@@ -54,10 +54,8 @@ export function testCluster(visits: Visits): void {
       .waitFor();
     await page.getByRole("button", { name: "Leave lecture mode" }).click();
 
-    await controls(page)
-      .getByRole("button", { name: /^Store/ })
-      .click();
-    await page.getByRole("menuitem", { name: "Break a disk" }).click();
+    await controls(page).getByRole("button", { name: "More faults" }).click();
+    await page.getByRole("menuitem", { name: "Slow or break a disk" }).click();
     await page.getByRole("menuitem", { name: "node-1" }).click();
     await page.getByRole("menuitem", { name: "Fill its disk up" }).waitFor();
     expect(await page.locator("body").innerText()).not.toMatch(

@@ -89,3 +89,18 @@ it("finds the same faults whether it is asked after each event or only at the en
     }),
   );
 });
+
+it("lists links that were set together as one fault, and a later one apart", () => {
+  const trace = new TraceBuilder();
+  const settings = { loss: 0.2 };
+  for (const other of ["node-2", "node-3"]) {
+    trace.lab("link", { from: "node-1", to: other, settings });
+    trace.lab("link", { from: other, to: "node-1", settings });
+  }
+  trace.lab("link", { from: "node-2", to: "node-3", settings });
+  const events = trace.events.map((event, place) => (place < 4 ? event : { ...event, at: event.at + 5_000 }));
+  expect(standingFaults(recorded(events).eventLog, null).map(faultLabel)).toEqual([
+    "4 links: loss 20 %",
+    "node-2 → node-3: loss 20 %",
+  ]);
+});

@@ -1,0 +1,38 @@
+/** The menu Load. Its button says whether the load runs, and at which rate. */
+import { isByHand } from "../actions/waiting.ts";
+import { commandItem } from "../base/commands.ts";
+import { plural } from "../base/format.ts";
+import { labStore, useLab } from "../base/store.ts";
+import type { MenuEntry } from "../base/ui/menu.tsx";
+import styles from "./lab-bar.module.css";
+import { MenuButton } from "./menu-button.tsx";
+import { loadRates } from "./speeds.ts";
+
+function loadEntries(): MenuEntry[] {
+  const state = labStore.getState();
+  return [
+    commandItem("load.toggle", state),
+    "separator",
+    { heading: "Operations a second" },
+    ...loadRates.map((rate) => commandItem(`load.rate.${rate}`, state, undefined, String(rate))),
+  ];
+}
+
+export function LoadMenu() {
+  const load = useLab(({ lab }) => (lab?.load.running === true ? lab.load : null));
+  const isPaused = useLab(isByHand);
+  const notes = [
+    ...(load?.skipped === undefined ? [] : [`${plural(load.skipped, "request")} skipped`]),
+    ...(load === null || load.to === "all" ? [] : ["to running nodes"]),
+  ];
+  return (
+    <MenuButton entries={loadEntries}>
+      Load: {load === null ? "off" : isPaused ? "paused" : `${load.opsPerSecond} ops/s`}
+      {notes.length > 0 && !isPaused && (
+        <span className={styles["conditions"]} title={notes.join("\n")}>
+          {notes.join(" · ")}
+        </span>
+      )}
+    </MenuButton>
+  );
+}
