@@ -80,6 +80,7 @@ function divertIfStopped(peers: RunningNode["peers"], line: ControlLine | undefi
 function followHand(order: HandOrder, { host, peers }: RunningNode, line: ControlLine | undefined): void {
   if (order.kind === "lost") return host.emit({ ...order.event, at: now() });
   if (order.kind === "input") return peers.take(order.input);
+  if (order.kind === "wall-stop") return host.input(order);
   nodeTime.set(order.setting);
   divertIfStopped(peers, line);
   host.timeChanged();

@@ -484,6 +484,8 @@ export const labEvents = {
   "waiting-ended": { id: number },
   /** The lab ends a cluster whose messages wait. What its nodes do from now on is not a part of the demonstration. */
   closing: {},
+  /** A step of a demonstration is repeated, with the nodes' wall clocks set back by `ms`. After the last step, `ms` is 0. */
+  "wall-lag": { ms: number },
   /** The lab delivers messages until none waits. */
   "hand-all": {},
   /** The nodes' time begins to pass, for at most `ms`. */
@@ -570,6 +572,7 @@ export const labNotes = [
   "waiting",
   "waiting-ended",
   "closing",
+  "wall-lag",
 ] as const;
 export type LabEventDetails = WrittenDetails<typeof labEvents>;
 

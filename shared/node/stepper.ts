@@ -24,11 +24,17 @@ export class Stepper {
     const before =
       correction === this.#correction ? null : this.#core.step({ kind: "wall-set", correction }, now);
     this.#correction = correction;
-    const own = this.#core.step(input, now);
+    const own = this.#core.step(corrected(input, wallCorrection), now);
     const output = before === null ? own : joined(before, own);
     return at === now ? output : { ...output, events: output.events.map((event) => ({ ...event, at })) };
   }
 }
+
+/** The lab stops a wall clock at a time of the host. */
+const corrected = (input: NodeInput, wallCorrection: TimeMs): NodeInput =>
+  input.kind === "wall-stop" && input.at !== null
+    ? { ...input, at: input.at + Math.round(wallCorrection) }
+    : input;
 
 const joined = (a: NodeOutput, b: NodeOutput): NodeOutput => ({
   mutations: [...a.mutations, ...b.mutations],

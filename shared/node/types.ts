@@ -100,6 +100,8 @@ export type NodeInput<Body = Tagged, Request = Tagged, Command = Tagged> =
   | { readonly kind: "wall"; readonly offset: TimeMs; readonly driftPpm: number }
   /** The machine's clock was set (by NTP or after a sleep), and its time is `now + correction`. */
   | { readonly kind: "wall-set"; readonly correction: TimeMs }
+  /** A lab repeats a demonstration: the wall clock of a store's node shows `at`, until this comes with null. */
+  | { readonly kind: "wall-stop"; readonly at: TimeMs | null }
   /** The host refused a connection. The node writes that into the trace. */
   | { readonly kind: "stranger"; readonly from: string; readonly reason: string }
   /** An operator says that another node is gone for good. A kind with fixed members ignores it. */

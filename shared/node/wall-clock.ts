@@ -6,6 +6,7 @@ export class WallClock {
   #offset: TimeMs = 0;
   #driftPpm = 0;
   #correction: TimeMs = 0;
+  #stoppedAt: TimeMs | null = null;
 
   /** The machine's clock was set while the process runs, so the time is corrected from now on. */
   correct(correction: TimeMs): void {
@@ -19,7 +20,13 @@ export class WallClock {
     this.#driftPpm = driftPpm;
   }
 
+  /** The clock shows exactly this time, whatever its offset is. With null, it is as if it had never stopped. */
+  stop(at: TimeMs | null): void {
+    this.#stoppedAt = at;
+  }
+
   at(now: TimeMs): TimeMs {
+    if (this.#stoppedAt !== null) return this.#stoppedAt;
     return now + this.#correction + this.#offset + ((now - this.#setAt) * this.#driftPpm) / 1e6;
   }
 }

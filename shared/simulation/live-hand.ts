@@ -66,6 +66,7 @@ export class LiveHand {
     const host = this.#hosts.get(node);
     if (host === undefined) return;
     if (order.kind === "input") host.input(order.input);
+    else if (order.kind === "wall-stop") host.input(order);
     else if (order.kind === "time") {
       if (this.hand.isOn) network.endTravel();
       host.arm();

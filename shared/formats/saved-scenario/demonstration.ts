@@ -145,6 +145,7 @@ function repetitionOf(all: readonly RecordedEvent[], begins: readonly Moment[], 
     ),
     acts,
     recorded: EventLog.of(events.toSorted((a, b) => a.id - b.id)),
+    endsAt: begins[step]?.at ?? events.at(-1)!.at,
     tellsWaiting: all.some((event) => isLab(event, "waiting")),
   };
 }

@@ -1,16 +1,20 @@
 /**
  * The timetable of a session: its steps at their own times and at its pace. So a fault meets the same messages under
- * way, and the nodes have as long to notice it. Only long pauses are shortened.
+ * way, and the nodes have as long to notice it. Only long pauses are shortened. A demonstration's steps keep their
+ * spacing on the wall clocks, which decides the order of timestamps.
  */
 import type { TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { detailOf, isLab } from "../../events/typed.ts";
 import type { Plan, Scenario, Step } from "../../scenario/schema.ts";
+import { wallTimeIn } from "../../trace/demonstration/wall-time.ts";
 import type { TimedStep } from "./types.ts";
 import { isExpiry, ofOwnClient } from "./waits.ts";
 
 /** After this time a cluster has come to rest, also in slow motion. */
 export const pauseMsMax = 60_000;
+/** Nodes that run by themselves are slow to simulate, so no skew lengthens their pauses by more than this. */
+const runningSkewMsMax = 600_000;
 /** The time of the first step that does something. The pace has changed by then. */
 const firstMs = 1_000;
 
@@ -28,9 +32,12 @@ export function timetable(
   events: readonly RecordedEvent[],
 ): Pick<Scenario, "steps" | "planned" | "end"> {
   const expiries = events.filter(isExpiry);
-  const pauseMs = (from: TimeMs, to: TimeMs) => {
+  const [wallTime, skewMs] = [wallTimeIn(events), skewOfDemonstration(events)];
+  let isHeld = false;
+  const pauseMs = (from: TimeMs, to: TimeMs, ms = to - from) => {
     const expiredAt = expiries.findLast(({ at }) => from < at && at <= to)?.at ?? from;
-    return Math.min(to, expiredAt + pauseMsMax) - from;
+    const longestMs = pauseMsMax + (isHeld ? skewMs : Math.min(skewMs, runningSkewMsMax));
+    return Math.min(ms, expiredAt - from + longestMs);
   };
   const all = [...paceSteps(events, timed[0]!.at), ...timed].sort((a, b) => a.at - b.at);
   const byHand = all.filter(({ isLoad }) => isLoad !== true);
@@ -38,9 +45,11 @@ export function timetable(
   const operations: Plan["operations"] = [];
   let elapsedMs = 0;
   for (const [index, step] of all.entries()) {
-    elapsedMs += pauseMs(all[index - 1]?.at ?? step.at, step.at);
+    const from = all[index - 1]?.at ?? step.at;
+    elapsedMs += pauseMs(from, step.at, Math.max(0, wallTime(step.at) - wallTime(from)));
     const at = Math.round(elapsedMs);
     const { actions } = step;
+    isHeld = actions[0]!.name === "hold" || (isHeld && actions[0]!.name !== "release");
     if (step.isLoad === true)
       operations.push({ at, client: `load-${operations.length + 1}`, do: actions[0]! });
     else if (endOf(step) <= (byHand[steps.length + 1]?.at ?? Infinity)) steps.push({ at, do: [...actions] });
@@ -52,6 +61,13 @@ export function timetable(
     ...(operations.length > 0 && { planned: { faults: [], operations } }),
     end: Math.max(0, Math.ceil(pauseMs(lastAt, events.at(-1)!.at) / 100) * 100),
   };
+}
+
+/** How far the wall clocks of a demonstration differ. Any longer pause gives its writes the same order. */
+function skewOfDemonstration(events: readonly RecordedEvent[]): number {
+  if (!events.some((event) => isLab(event, "hand-mode"))) return 0;
+  const offsets = events.flatMap((event) => detailOf(event, "clock").offset ?? []);
+  return Math.max(0, ...offsets) - Math.min(0, ...offsets);
 }
 
 const endOf = ({ at, request, endedAt }: TimedStep): TimeMs => request?.answeredAt ?? endedAt ?? at;

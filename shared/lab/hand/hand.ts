@@ -54,6 +54,10 @@ export class Hand {
     return this.#cluster.time.isStopped;
   }
 
+  get hostNow(): TimeMs {
+    return this.#cluster.time.host.now();
+  }
+
   get waiting(): readonly WaitingMessage[] {
     return this.#mailbox.waiting;
   }
@@ -180,6 +184,13 @@ export class Hand {
   relabel(labels: ReadonlyMap<number, string>): void {
     this.#mailbox.relabel(labels);
     this.#cluster.onChange();
+  }
+
+  /** Stops the wall clock of each node at the given time. With null, it runs again. */
+  *stopWallClocks(shownBy: (node: NodeId) => TimeMs | null): Job {
+    for (const { id } of this.#cluster.nodes())
+      this.#cluster.send(id, { kind: "wall-stop", at: shownBy(id) });
+    yield* this.sleep(1);
   }
 
   cancel(): void {

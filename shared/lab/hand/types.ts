@@ -23,6 +23,7 @@ export type HandOrder =
   /** While the time is stopped, a node gives its messages to the lab, also those that are under way. */
   | { readonly kind: "time"; readonly setting: TimeSetting }
   | { readonly kind: "input"; readonly input: Extract<NodeInput, { kind: "message" | "unreachable" }> }
+  | Extract<NodeInput, { kind: "wall-stop" }>
   /** Adds the loss of a message to the lane of its sender, with the present time. It also works for one that is down. */
   | { readonly kind: "lost"; readonly event: Emitted };
 

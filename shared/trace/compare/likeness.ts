@@ -23,6 +23,7 @@ const routine = new Set([
   "waiting",
   "waiting-ended",
   "closing",
+  "wall-lag",
 ]);
 
 /** What a cluster does whatever the scenario says: probes, rumours, routine comparisons, and getting to know each other. */

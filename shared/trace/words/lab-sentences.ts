@@ -86,6 +86,10 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return "A message no longer waits.";
     case "closing":
       return "The lab ends the cluster.";
+    case "wall-lag":
+      return detail.ms === 0
+        ? "The steps have been repeated, and the wall clocks run on."
+        : "The lab repeats a step with its recorded spacing on the wall clocks.";
     case "hand-all":
       return "The lab began to deliver all waiting messages, the oldest first.";
     case "hand-pass":

@@ -9,6 +9,7 @@ import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { workerEntry } from "../../entries.ts";
 import { playContinued, titlesIn } from "../../shared/lab/hand/continued.ts";
 import { Instructor } from "../../shared/lab/hand/instructor.ts";
+import { lastWriteWins, spacingIn, winnersAfter } from "../../shared/lab/hand/timestamps.ts";
 import { realLab } from "./hand-lab.ts";
 import { eventually } from "./running-lab.ts";
 import { numbersAt } from "../../../renderer/base/shown-key.ts";
@@ -53,6 +54,20 @@ async function importChanged(
 
 it("ends a generated demonstration as its original did", async () => {
   expect((await playContinued(await realLab(), 1)).difference).toBeNull();
+});
+
+it("keeps the winner of last-write-wins when a pause was longer than the skew of a clock", async () => {
+  const lab = await realLab();
+  const by = new Instructor(lab);
+  await by.begin(lastWriteWins);
+  await lab.call("node.clock", { node: "node-3", offset: -1_000 });
+  await by.put(1, "early", { w: 1 });
+  await lab.wait(1_500);
+  await by.put(3, "late", { w: 1 });
+  const spacing = await spacingIn(lab);
+  expect(await winnersAfter(lab, "oldest")).toEqual(["late"]);
+  await lab.call("hand.continue", { step: 3 });
+  expect([await winnersAfter(lab, "newest"), await spacingIn(lab)]).toEqual([["late"], spacing]);
 });
 
 it("continues the live session, the first run's recording and its saved scenario", async () => {

@@ -408,6 +408,9 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       case "wall-set":
         this.#out.wallClock.correct(input.correction);
         break;
+      case "wall-stop":
+        this.#out.wallClock.stop(input.at);
+        break;
       case "evict":
         if (!gossip) break;
         this.#parts.membership.evict(now, input.node, this.#membershipEffects);

@@ -1,25 +1,30 @@
 /**
  * The facts by which a new cluster is compared with a recording: which nodes run, their copies and hints, the answers to
- * clients, the waiting messages, and what the kind adds. Both sides are read from their events by the same code.
+ * clients, the order of timestamps, the waiting messages, and what the kind adds. Both sides are read from their events
+ * by the same code.
  */
+import { compareTimes } from "../../../clock/hybrid.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { LabEventDetails } from "../../../events/names.ts";
 import { detailOf } from "../../../events/typed.ts";
 import type { Key, TimeMs } from "../../../ids.ts";
 import { readerOf } from "../../../kinds/readers.ts";
 import { repeatingOf } from "../../../kinds/repeats.ts";
+import { compareText } from "../../../text/canonical.ts";
 import { escapeLine } from "../../../text/escape.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
 import { waitingAt } from "../../../trace/demonstration/waiting.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isDown } from "../../../trace/faults/processes.ts";
-import { contentOf } from "../../../trace/keys/versions.ts";
+import { type Content, contentOf } from "../../../trace/keys/versions.ts";
 import { modelAt } from "../../../trace/state/model.ts";
 import type { Fact } from "./types.ts";
 
 type Waiting = LabEventDetails["waiting"];
 
 const quoted = (value: string): string => JSON.stringify(value);
+const described = (content: Content | undefined): string =>
+  content?.op === "delete" ? "a tombstone" : quoted(content?.value ?? "");
 
 /** Null means the end of the event log. */
 export function nodeFacts(eventLog: EventLog, at: TimeMs | null): Fact[] {
@@ -39,10 +44,7 @@ export function nodeFacts(eventLog: EventLog, at: TimeMs | null): Fact[] {
 function keyFacts(eventLog: EventLog, key: Key, at: TimeMs | null): Fact[] {
   const versions = readerOf(eventLog).versionsAt(eventLog, key, at);
   const contents = (dots: readonly string[]): string[] =>
-    dots
-      .map((dot) => contentOf(versions, dot))
-      .map((content) => (content?.op === "delete" ? "a tombstone" : quoted(content?.value ?? "")))
-      .sort();
+    dots.map((dot) => described(contentOf(versions, dot))).sort();
   return [
     ...Array.from(versions.stored, ([node, stored]) => ({
       about: `the copy of ${key} on ${node}`,
@@ -53,6 +55,25 @@ function keyFacts(eventLog: EventLog, key: Key, at: TimeMs | null): Fact[] {
       value: contents(dots),
     })),
   ];
+}
+
+/** The writes of each key under last-write-wins, the winner last. Their order counts before any replica has compared them. */
+export function stampFacts(eventLog: EventLog): Fact[] {
+  const writes = eventLog.all.flatMap((event) => {
+    const { dot = "", writeStamp: { at, tick = 0 } = {} } = detailOf(event, "stored");
+    return at === undefined ? [] : { key: event.key!, node: event.node, dot, at, tick };
+  });
+  writes.sort((a, b) => compareTimes(a, b) || compareText(a.node, b.node));
+  return Array.from(
+    Map.groupBy(writes, ({ key }) => key),
+    ([key, ofKey]) => {
+      const versions = readerOf(eventLog).versionsAt(eventLog, key, null);
+      return {
+        about: `the order of the timestamps of ${key}`,
+        value: ofKey.map(({ dot, node }) => `${described(contentOf(versions, dot))} at ${node}`),
+      };
+    },
+  );
 }
 
 /** What the nodes have answered. Requests that look alike are told apart by their order. */

@@ -15,9 +15,10 @@ import { EventLog } from "../../../trace/event-log.ts";
 import type { LabCluster } from "../../cluster.ts";
 import { sendRequest } from "../../requests.ts";
 import type { Hand } from "../hand.ts";
-import { answerFacts, differences, labelsFor, nodeFacts, waitingFacts } from "./facts.ts";
+import { answerFacts, differences, labelsFor, nodeFacts, stampFacts, waitingFacts } from "./facts.ts";
 import { apartMs, isOfNetwork, onNetwork, performerOf } from "./performers.ts";
 import type { Act, Attempt, Fact, RepeatedCall, Repetition } from "./types.ts";
+import { WallClocks } from "./wall-clocks.ts";
 
 /** Steps are told apart by their times, and a node's events have whole milliseconds. */
 const gapMs = 2;
@@ -68,6 +69,7 @@ export class Repeater {
 
   /** `onStep` gets the number of each step that begins. Rejects with LabError when one is not possible. */
   async play(onStep: (step: number) => void): Promise<void> {
+    const wallClocks = new WallClocks(this.#cluster, this.#repetition);
     let before: Act | undefined;
     // They come at random times. Those of the first run are among the acts.
     await this.#cluster.tempo.skipRepairs(true);
@@ -79,6 +81,7 @@ export class Repeater {
         await this.#cluster.run(this.#hand.sleep(apartMs));
       before = act;
       onStep(act.step);
+      await wallClocks.stopFor(act);
       try {
         await this.#perform(act);
       } catch (error) {
@@ -87,6 +90,7 @@ export class Repeater {
       }
       await this.#cluster.run(this.#hand.sleep(gapMs));
     }
+    await wallClocks.release();
     await this.#cluster.tempo.skipRepairs(false);
     if (before !== undefined && isOfNetwork(before.action))
       await this.#cluster.run(this.#hand.sleep(apartMs));
@@ -97,9 +101,12 @@ export class Repeater {
     const { recorded, tellsWaiting } = this.#repetition;
     await this.#cluster.run(this.#hand.settle());
     const repeated = await this.#read();
+    // Older recordings have no timestamps.
+    const tellsStamps = stampFacts(recorded).length > 0;
     const factsOf = (eventLog: EventLog): Fact[] => [
       ...nodeFacts(eventLog, null).filter(({ isLoose }) => isLoose !== true),
       ...answerFacts(eventLog),
+      ...(tellsStamps ? stampFacts(eventLog) : []),
       ...(tellsWaiting ? waitingFacts(eventLog) : []),
     ];
     const found = differences(factsOf(recorded), factsOf(repeated));

@@ -29,6 +29,8 @@ export interface Repetition {
   readonly acts: readonly Act[];
   /** The recording up to the end of the last step. */
   readonly recorded: EventLog;
+  /** When that step ends. */
+  readonly endsAt: TimeMs;
   /** False for recordings of 0.8.0, which do not say what waited. */
   readonly tellsWaiting: boolean;
 }

@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import type { Source } from "../../../../shared/contract/source.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
+import { detailOf } from "../../../../shared/events/typed.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
 import { codeBlocks, guideText } from "../../../docs/guides/guide.ts";
@@ -11,6 +12,7 @@ import { demonstrations } from "./demonstrations.ts";
 import { Instructor } from "./instructor.ts";
 import { beginFigure8, endFigure8WithCommit, endFigure8WithLoss } from "./raft-demonstrations.ts";
 import { simulatedLab } from "./simulated.ts";
+import { lastWriteWins, spacingIn, winnersAfter, writeWithPauses } from "./timestamps.ts";
 
 type Lab = ReturnType<typeof simulatedLab>;
 
@@ -80,6 +82,68 @@ it("repeats a long wait among replicas that differ, and repairs them afterwards"
     await lab.call("hand.continue", { from: { session: "session-1" }, step });
     expect((await by.pass()).until).toBe("message");
   }
+});
+
+it.each(sweepSeeds(24, 6))("keeps the winner of last-write-wins in demonstration %i", async (seed) => {
+  const lab = simulatedLab(seed);
+  const step = await writeWithPauses(lab, seed, (ms) => lab.lab.advance(ms));
+  const [titles, spacing] = [await titlesIn(lab), await spacingIn(lab)];
+  const winners = await winnersAfter(lab, "oldest");
+  expect(winners).toHaveLength(1);
+  for (const first of ["newest", "oldest"] as const) {
+    await lab.call("hand.continue", { step });
+    expect(await titlesIn(lab)).toEqual(titles);
+    expect([await winnersAfter(lab, first), await spacingIn(lab)]).toEqual([winners, spacing]);
+  }
+  await lab.call("hand.continue", { from: recordRun(lab, (await new Instructor(lab).save()).text), step });
+  expect(await winnersAfter(lab, "newest")).toEqual(winners);
+});
+
+it.each([
+  [0, "early"],
+  [10_000, "late"],
+])("lets a slow clock run on after an old recording: %i ms later, %s wins", async (ms, winner) => {
+  const lab = simulatedLab();
+  const by = new Instructor(lab);
+  await by.begin(lastWriteWins);
+  await lab.call("node.clock", { node: "node-3", offset: -5_000 });
+  await by.put(1, "early", { w: 1 });
+  await lab.call("hand.continue", { from: recordRun(lab, (await by.save()).text) });
+  lab.lab.advance(ms);
+  await by.put(3, "late", { w: 1 });
+  expect(await winnersAfter(lab, "oldest")).toEqual([winner]);
+});
+
+it("keeps the timestamp of a write that has waited for a paused node", async () => {
+  const lab = simulatedLab();
+  const by = new Instructor(lab);
+  await by.begin(lastWriteWins);
+  await lab.call("node.pause", { node: "node-3" });
+  await by.put(3, "late", { w: 1 });
+  await by.put(1, "early", { w: 1 });
+  await lab.wait(500);
+  await lab.call("node.resume", { node: "node-3" });
+  await lab.wait(100);
+  const spacing = await spacingIn(lab);
+  await lab.call("hand.continue", {});
+  expect([spacing.length, await spacingIn(lab)]).toEqual([2, spacing]);
+});
+
+it("refuses when the order of the timestamps still differs", async () => {
+  const lab = simulatedLab();
+  const by = new Instructor(lab);
+  await by.begin(lastWriteWins);
+  for (const value of ["early", "late"]) await by.put(1, value, { w: 1 });
+  // No hybrid clock gives the second write of a node the earlier timestamp.
+  const events = lab.recorded().map((event) => {
+    const { writeStamp } = detailOf(event, "stored");
+    if (writeStamp === undefined) return event;
+    return { ...event, detail: { ...event.detail, writeStamp: { at: -writeStamp.at!, tick: 0 } } };
+  });
+  lab.recordings.set("false", { events });
+  await expect(lab.call("hand.continue", { from: { session: "false" } })).rejects.toThrow(
+    'The order of the timestamps of cart: "late" at node-1, "early" at node-1 in the recording',
+  );
 });
 
 const node = "node-2";

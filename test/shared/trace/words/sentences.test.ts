@@ -51,6 +51,7 @@ const ofLab: { readonly [Name in keyof LabEventDetails]: Detail } = {
   "hand-choice": { choice: "drop", words: "copy", from: "A", to: "B", key: "cart" },
   waiting: { words: "copy", from: "A", to: "B" },
   "waiting-ended": { id: 1 },
+  "wall-lag": { ms: 5_000 },
   closing: {},
   "hand-all": {},
   "hand-pass": { ms: 30_000 },
