@@ -17,6 +17,8 @@ export interface MessageStyle {
   readonly words?: (send: RecordedEvent) => string;
   /** Tells it from like messages, where no caption does: "entry 4". */
   readonly fullName?: (send: RecordedEvent) => string;
+  /** Its name after "deliver" or "drop", where its `words` would not read well there: "ack of entry 4". */
+  readonly noun?: (send: RecordedEvent) => string;
   /** A word that is shown only for the request that somebody looks at. */
   readonly errand?: string;
   /** On paper, the label of the step that sends it. */

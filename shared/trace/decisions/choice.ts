@@ -18,8 +18,9 @@ export interface ChoiceDecisions {
 const eventsMax = 2_000;
 
 /**
- * The main decision is the weightiest of one step: the last that ends a request or an election, or else simply the
- * last. If only one node decides, its first step is the one that was chosen, and the others follow from it.
+ * Unless a decision is marked as the main one, that is the weightiest of one step: the last that ends a request or an
+ * election, or else simply the last. If only one node decides, its first step is the one that was chosen, and the others
+ * follow from it.
  */
 function decisionsAmong(eventLog: EventLog, events: readonly RecordedEvent[]): ChoiceDecisions {
   const read = new Set<RecordedEvent>();
@@ -31,6 +32,8 @@ function decisionsAmong(eventLog: EventLog, events: readonly RecordedEvent[]): C
     if (decisions.length > 0) steps.push(decisions);
   }
   const all = steps.flat();
+  const main = all.find(({ isMain }) => isMain);
+  if (main !== undefined) return { all, main };
   const isOneNode = all.every(({ event }) => event.node === all[0]!.event.node);
   const ending = steps.findLast((decisions) => decisions.some(({ ends }) => ends !== undefined));
   return { all, main: byWeight(ending ?? steps.at(isOneNode ? 0 : -1) ?? [])[0] ?? null };

@@ -42,6 +42,8 @@ export interface Decision {
   readonly signature: string;
   /** Whether it ends a request, with a quorum that is reached or missed or with a commit, or ends an election. */
   readonly ends?: "request" | "election";
+  /** It stands for a choice by hand, whatever else the nodes have decided after that choice. */
+  readonly isMain?: true;
   /** The decision with the highest weight stands for its step. Absent means 0. */
   readonly weight?: number;
   readonly compared?: Compared;

@@ -1,5 +1,6 @@
 /** The rows of delivery by hand. The span of a choice reaches from its request to what became of the message. */
 import type { Key, TimeMs } from "../../ids.ts";
+import { messageStyleOf } from "../../kinds/messages.ts";
 import { duration } from "../../text/time.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { isStrongAsked, keyAsked, valueAsked } from "../keys/requests.ts";
@@ -34,8 +35,8 @@ export class HandRows implements Watcher {
   readonly #followed: Cell<Partial<Subject>>;
   /** By node: its latest step. */
   readonly #steps: Table<string, Step>;
-  /** By message: the step that sent it. */
-  readonly #sent: Table<string, Step>;
+  /** By message: the step that sent it, and the event of that. */
+  readonly #sent: Table<string, Step & { readonly send: RecordedEvent }>;
 
   constructor(parts: Parts) {
     const { journal } = (this.#parts = parts);
@@ -54,10 +55,8 @@ export class HandRows implements Watcher {
       this.#steps.set(node, { at, serves: event });
     } else if (type === "send") {
       const step = this.#steps.get(node);
-      this.#sent.set(
-        message!,
-        requestOf(event) === undefined && step?.at === at ? step : { at, serves: event },
-      );
+      const serves = requestOf(event) === undefined && step?.at === at ? step.serves : event;
+      this.#sent.set(message!, { at, serves, send: event });
     } else if (type === "receive")
       this.#steps.set(node, { at, serves: this.#sent.get(message)?.serves ?? event });
     if (type === "receive" || detailOf(event, "lost").reason === "hand")
@@ -106,7 +105,8 @@ export class HandRows implements Watcher {
         ? followed
         : { key: (key ?? null) as Key | null, isStrong };
     const value = words === copyWord && request !== undefined ? valueAsked(request.asked) : undefined;
-    const title = `${choice} ${value?.trim() || words}, ${from} to ${to}`;
+    const noun = sent && messageStyleOf(sent.send).noun?.(sent.send);
+    const title = `${choice} ${value?.trim() || (noun ?? words)}, ${from} to ${to}`;
     this.#add(reaching(rowOf("hand", act, title, subject), request?.at ?? sent?.at ?? act.at));
   }
 

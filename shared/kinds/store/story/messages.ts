@@ -22,6 +22,11 @@ function indexedEntries(send: RecordedEvent): string {
     : `${entries(send)} ${previousIndex + 1}${count === 1 ? "" : `–${previousIndex + count}`}`;
 }
 
+const voteNoun =
+  (vote: string) =>
+  (send: RecordedEvent): string =>
+    detailOf(send, "VOTE_REPLY", "PRE_VOTE_REPLY").granted === true ? vote : `${vote} refusal`;
+
 export const storeMessageStyles: Readonly<Record<string, MessageStyle>> = {
   FORWARD: { role: "write", errand: "forward" },
   FORWARD_REPLY: { role: "answer", words: () => "result" },
@@ -39,25 +44,30 @@ export const storeMessageStyles: Readonly<Record<string, MessageStyle>> = {
   REPAIR: { label: () => "anti-entropy" },
   REPAIRED: { label: () => "anti-entropy" },
   HANDOVER: { label: () => "handover" },
-  PROPOSE: { role: "write", words: () => "forward" },
-  APPEND: { role: "write", words: entries, fullName: indexedEntries },
+  PROPOSE: { role: "write", words: () => "forward", noun: () => "forwarded write" },
+  APPEND: { role: "write", words: entries, fullName: indexedEntries, noun: indexedEntries },
   APPEND_ACK: {
     errand: "ack",
     words: () => "stored",
     fullName: (send) => `stored ${detailOf(send, "APPEND_ACK").match}`,
+    noun: (send) => `ack of entry ${detailOf(send, "APPEND_ACK").match}`,
   },
-  APPEND_REJECT: { words: () => "log differs" },
+  APPEND_REJECT: {
+    words: () => "log differs",
+    noun: (send) => `log mismatch at entry ${detailOf(send, "APPEND_REJECT").previousIndex}`,
+  },
   HEARTBEAT_ACK: { words: () => "ack" },
-  READ_INDEX: { words: () => "read index?" },
-  READ_INDEX_REPLY: { words: () => "index" },
-  COMMIT: { words: () => "committed" },
-  PRE_VOTE: { words: () => "pre-vote?" },
-  PRE_VOTE_REPLY: { words: verdict },
-  VOTE_REPLY: { words: verdict },
+  READ_INDEX: { words: () => "read index?", noun: () => "read index request" },
+  READ_INDEX_REPLY: { words: () => "index", noun: () => "read index" },
+  COMMIT: { words: () => "committed", noun: (send) => `commit of entry ${detailOf(send, "COMMIT").commit}` },
+  PRE_VOTE: { words: () => "pre-vote?", noun: () => "pre-vote request" },
+  PRE_VOTE_REPLY: { words: verdict, noun: voteNoun("pre-vote") },
+  VOTE_REPLY: { words: verdict, noun: voteNoun("vote") },
   SNAPSHOT: { label: () => "snapshot" },
   VOTE: {
     senderLabel: ({ op }) => (op === "consensus" ? "asks for votes" : null),
     words: () => "vote?",
+    noun: () => "vote request",
   },
   TELL: { text, label: (end) => text(end) ?? "" },
   BROADCAST: { text, words: () => "copy" },

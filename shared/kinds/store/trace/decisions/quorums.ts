@@ -7,6 +7,7 @@ import { plural } from "../../../../text/phrases.ts";
 import type { Compared, Decision } from "../../../../trace/decisions/decision.ts";
 import { type EventLog, naturalOrder, timeOrder } from "../../../../trace/event-log.ts";
 import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
+import { readWinner } from "./read-winner.ts";
 import { hasOrHave, quoted } from "./words.ts";
 
 /** The answers that a coordinator had when it answered. The lists are sorted by name. */
@@ -36,7 +37,16 @@ export function quorumDecisions(eventLog: EventLog, step: readonly RecordedEvent
     const action = error === undefined ? `answers ${answerOf(event)}` : `fails the ${nounOf(event)}`;
     const facts = [error ?? valuesOf(event)?.toSorted(), ...groundsOf(count, error)];
     const signature = JSON.stringify([kind, event.node, askedFor(eventLog, event), ...facts]);
-    return { kind, event, action, reason, signature, ends: "request", compared: tableOf(count) };
+    const winner = error === undefined && event.op === "get" ? readWinner(eventLog, event) : null;
+    return {
+      kind,
+      event,
+      action,
+      reason: winner === null ? reason : `${reason}; ${winner.reason}`,
+      signature,
+      ends: "request",
+      compared: winner?.compared ?? tableOf(count),
+    };
   });
 }
 

@@ -11,7 +11,7 @@ import { isSeen } from "../replicas/contexts.ts";
 import { keyWrites, type KeyWrites } from "../replicas/key-writes.ts";
 import { droppedIn, type Merge, mergesAt } from "./merges.ts";
 import { tableOf } from "./version-table.ts";
-import { hasOrHave, versionsNamed, versionsSigned } from "./words.ts";
+import { aboutTicks, hasOrHave, versionsNamed, versionsSigned } from "./words.ts";
 
 type Verdict = Pick<Decision, "kind" | "action" | "reason">;
 
@@ -73,7 +73,11 @@ function verdictOf(merge: Case, step: readonly RecordedEvent[]): Verdict {
 }
 
 /** Those of the `newer` versions that have seen some of the `older` ones. Empty unless they account for all of them. */
-function thoseThatSaw({ writes, event }: Case, newer: readonly string[], older: readonly string[]): string[] {
+export function thoseThatSaw(
+  { writes, event }: Pick<Case, "writes" | "event">,
+  newer: readonly string[],
+  older: readonly string[],
+): string[] {
   const hasSeen = (dot: string, other: string): boolean => {
     const [write, seen] = [writes.get(dot), writes.get(other)];
     const misleadsFrom = Math.min(write?.misleadsFrom ?? Infinity, seen?.misleadsFrom ?? Infinity);
@@ -132,9 +136,9 @@ function lastWriteWon(merge: Case, step: readonly RecordedEvent[]): Verdict {
   const won = `${named(winner)}${isIgnored ? "" : source}`;
   const reason =
     order === 0
-      ? "their stamps are equal, so the names of their writers decide"
+      ? "their timestamps are equal, so the names of their writers decide"
       : order !== undefined && order > 0
-        ? `${won} has the later stamp, and the last write wins`
+        ? `${won} has the later timestamp${aboutTicks([first, second]) || ", and the last write wins"}`
         : `${won} counts as the last write`;
   const isLost = step.some(
     (event) =>

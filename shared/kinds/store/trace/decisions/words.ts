@@ -1,4 +1,5 @@
 /** The words that the store's decisions share. */
+import type { Stamp } from "../../../../clock/hybrid.ts";
 import type { TimeMs } from "../../../../ids.ts";
 import { listed } from "../../../../text/listed.ts";
 import { plural, truncated } from "../../../../text/phrases.ts";
@@ -27,5 +28,13 @@ export const versionsSigned = (writes: KeyWrites, dots: readonly string[], at: T
     .map((dot) => writes.contentOf(dot, at))
     .map((content) => `${content?.op} ${content?.value}`)
     .sort();
+
+/** Follows a clause that compares these timestamps. Empty unless one has a logical counter. */
+export function aboutTicks(stamps: readonly (Stamp | undefined)[]): string {
+  const { tick } = stamps.find((stamp) => stamp !== undefined && stamp.tick > 0) ?? {};
+  return tick === undefined
+    ? ""
+    : `. With +${tick}, a hybrid clock puts a write after those that its node has seen`;
+}
 
 export const hasOrHave = ({ length }: readonly unknown[]): string => (length === 1 ? "has" : "have");

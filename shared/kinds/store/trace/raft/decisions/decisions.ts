@@ -1,5 +1,6 @@
 /** What a member of a Raft group decided in a step. It is read from the field `decided` alone, which older events lack. */
 import type { RecordedEvent } from "../../../../../events/event.ts";
+import { detailOf } from "../../../../../events/typed.ts";
 import type { Decision } from "../../../../../trace/decisions/decision.ts";
 import { type Decided, decided as decidedField } from "../../raft-decided.ts";
 import { numberIn, roleIn } from "../state.ts";
@@ -56,7 +57,11 @@ export function decidedIn(event: RecordedEvent): Decided | undefined {
   return recorded === undefined ? undefined : decidedField.read(recorded);
 }
 
-function wordingOf(decided: Decided, event: RecordedEvent): Wording {
+/** A leader commits on an acknowledgement of its own term, and announces the commit with that term. */
+const leaderTermIn = (step: readonly RecordedEvent[], group: number): number | undefined =>
+  step.map((event) => detailOf(event, "APPEND_ACK", "COMMIT")).find((each) => each.group === group)?.term;
+
+function wordingOf(decided: Decided, event: RecordedEvent, step: readonly RecordedEvent[]): Wording {
   const { node } = event;
   switch (decided.kind) {
     case "vote":
@@ -85,7 +90,7 @@ function wordingOf(decided: Decided, event: RecordedEvent): Wording {
     case "entries-resent":
       return resentWording(decided);
     case "committed":
-      return committedWording(decided);
+      return committedWording(decided, leaderTermIn(step, numberIn(event, "group")));
     case "commit-withheld":
       return withheldWording(decided);
     case "commit-followed":
@@ -101,8 +106,8 @@ function wordingOf(decided: Decided, event: RecordedEvent): Wording {
   }
 }
 
-function decisionOf(decided: Decided, event: RecordedEvent): Decision {
-  const wording = wordingOf(decided, event);
+function decisionOf(decided: Decided, event: RecordedEvent, step: readonly RecordedEvent[]): Decision {
+  const wording = wordingOf(decided, event, step);
   // Most clusters have only group 0, so it is not named. A reply is about its key, whichever group has it.
   const group = event.name === "reply" ? 0 : numberIn(event, "group");
   const action = group === 0 ? wording.action : `${wording.action} in group ${group}`;
@@ -124,5 +129,5 @@ export function raftDecisionsIn(step: readonly RecordedEvent[]): Decision[] {
   });
   if (all[0]?.event.type === "receive")
     all.sort((a, b) => Number(precedesContent(b.decided)) - Number(precedesContent(a.decided)));
-  return all.map(({ decided, event }) => decisionOf(decided, event));
+  return all.map(({ decided, event }) => decisionOf(decided, event, step));
 }

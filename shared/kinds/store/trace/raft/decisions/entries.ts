@@ -61,6 +61,7 @@ export function overwrittenWording({ entries, replaced }: Decided<"entries-overw
   const index = formatIndex(entries.first);
   return {
     kind: "entries-overwritten",
+    isMain: true,
     action: `overwrites ${describeSpan(replaced)}`,
     reason: `its entry ${index} is from term ${replaced.term}, and the leader's from term ${entries.term}`,
     compared: comparedEntry(entries.first, replaced, entries),
@@ -105,13 +106,24 @@ function comparedMatches(matches: Matches, index: number): Compared {
   };
 }
 
-export const committedWording = ({ entries, matches, hasCommands }: Decided<"committed">): Wording => ({
-  kind: "committed",
-  action: `commits ${describeSpan(entries)}`,
-  reason: `${nodesHave(holdersOf(matches, entries.last))} ${itOrThem(entries)}, which is a majority`,
-  ...(hasCommands && { ends: "request" }),
-  compared: comparedMatches(matches, entries.last),
-});
+/** `term` is the leader's, if its step tells it. */
+export function committedWording(
+  { entries, matches, hasCommands }: Decided<"committed">,
+  term?: number,
+): Wording {
+  const holders = nodesHave(holdersOf(matches, entries.last));
+  const [first, last] = [entries.first, entries.last].map(formatIndex);
+  return {
+    kind: "committed",
+    action: `commits ${describeSpan(entries)}`,
+    reason:
+      term !== undefined && entries.term < term
+        ? `${holders} entry ${last}, which is a majority; entry ${first} is from term ${entries.term}, so it commits only through an entry of the current term ${term}`
+        : `${holders} ${itOrThem(entries)}, which is a majority`,
+    ...(hasCommands && { ends: "request" }),
+    compared: comparedMatches(matches, entries.last),
+  };
+}
 
 /** Figure 8 of the paper. */
 export const withheldWording = ({ entries, term, isOnMajority }: Decided<"commit-withheld">): Wording => ({

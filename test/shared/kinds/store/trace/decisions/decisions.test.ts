@@ -62,6 +62,33 @@ it("shows a tombstone as deleted, and ignores the copy that it has overtaken", a
   );
 });
 
+it.each([
+  [1, {}, "“1” has seen “0”, and so is newer"],
+  [2, {}, "“1” has seen “0”, and so is newer"],
+  [2, { cart: "last-write-wins" }, "“1” has a later timestamp than “0”"],
+] as const)("says why 1 wins a read of 1 and 0 at node-%i, with %o", async (node, conflicts, why) => {
+  const by = await begin({ replication: { conflicts } });
+  await by.finish(await by.put(1, "0"));
+  await by.put(1, "1", { w: 1 });
+  await by.get(node);
+  await by.deliver(`ask ${node}>${3 - node}`, "answer");
+  expect((await shownBy(by)).sentences).toContain(
+    `node-${node} answers “1”: node-1 and node-2 have answered, and R is 2; ${why}.`,
+  );
+});
+
+it("explains the counter of a hybrid timestamp", async () => {
+  const by = await begin({ replication: { conflicts: { cart: "last-write-wins" } } });
+  await by.lab.call("node.clock", { node: "node-3", offset: -5_000 });
+  await by.finish(await by.put(1, "1"));
+  await by.put(3, "2");
+  const { replicas, sentences } = await shownBy(by);
+  expect(replicas[2]).toMatch(/^2 @ [\d:.]+\+1$/);
+  expect(sentences.at(-1)).toBe(
+    "node-3 replaces “1” with “2”: “2” has the later timestamp. With +1, a hybrid clock puts a write after those that its node has seen.",
+  );
+});
+
 it("says who has not answered, and who is not available", async () => {
   const by = await begin({ replication: { hints: false } });
   const write = await by.put(1, "milk", { w: 3 });

@@ -155,7 +155,7 @@ function judgeTable(
   has: readonly Version[] | null,
 ): void {
   if (compared === undefined) return count("decisions without a table");
-  if (reason.startsWith("their stamps are equal"))
+  if (reason.startsWith("their timestamps are equal"))
     return expectEqual("stamps", new Set(compared.rows.map(({ cells }) => cells[0]!.text)).size, 1);
   const rows = compared.rows.map((row) => ({ ...row, numbers: parseRow(compared, row) }));
   const distinct = [...new Map(rows.toReversed().map((row) => [JSON.stringify(row.numbers), row])).values()];
