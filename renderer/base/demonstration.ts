@@ -1,22 +1,29 @@
 /**
  * The step of a demonstration that the window shows, and the cluster as it was then.
  *
- * Only Back, Forward and a click on a step make the next choice continue from the past. Any other move of the time
- * cursor, such as a click on a conflict, ends that: a choice then acts on the present.
+ * Only Back, Forward and a click on a row make the next choice continue from the past. Any other move of the time
+ * cursor ends that: a choice then acts on the present.
  */
 import type { CommandName, LabState } from "../../shared/contract/contract.ts";
 import { type LinkSettings, type PartitionState, restingLink } from "../../shared/contract/state.ts";
 import { fieldOf, isLab } from "../../shared/events/typed.ts";
 import { faultOfCommand } from "../../shared/faults/table.ts";
 import type { TimeMs } from "../../shared/ids.ts";
-import { beginningOf, type DemonstrationStep, stepsOf } from "../../shared/trace/demonstration/steps.ts";
+import {
+  beginningOf,
+  type DemonstrationStep,
+  momentOf,
+  stepsOf,
+} from "../../shared/trace/demonstration/steps.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { handPeriod, momentAfter } from "../../shared/trace/hand.ts";
+import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import { justBefore } from "../../shared/trace/search/subject.ts";
 import { modelAt } from "../../shared/trace/state/model.ts";
 import { pairName, shownNodes } from "./nodes.ts";
 import { currentOutline, useOutline } from "./session/use-outline.ts";
 import { labStore, type LabStore, useLab } from "./store.ts";
+import { subjectOf } from "./subject.ts";
 
 type Steps = readonly DemonstrationStep[];
 
@@ -61,13 +68,13 @@ export function useStepShown(): number {
   return useLab((state) => stepShown(state, steps));
 }
 
-/** Shows the state after a step. With `isChosen`, the step is the subject, and its row explains it. */
-export function goToStep(number: number, isChosen = false): void {
+/** Shows the state after a step. */
+export function goToStep(number: number): void {
   const [state, steps] = [labStore.getState(), currentSteps()];
   const [row, at] = [steps[number - 1]?.row, momentOfStep(state, steps, number)];
   const followed = state.subject?.row === null ? { ...state.subject, span: null } : null;
   labStore.setState({
-    subject: isChosen && row !== undefined ? { ...row.subject, span: null, row: row.id } : followed,
+    subject: followed,
     selection: null,
     anchor: null,
     marked: new Set(),
@@ -79,6 +86,18 @@ export function goToStep(number: number, isChosen = false): void {
     // The story looks as it did then. The finer levels have an axis of time.
     frame: { span: at === null || state.detail === "story" ? null : { from: row?.at ?? at, to: at } },
   });
+}
+
+/** Shows the step of a row, or the one in which it came about. Only a restart, and a row that is not a step, are explained. */
+export function goToRow(row: OutlineRow): void {
+  const steps = currentSteps();
+  const own = steps.find((step) => step.row.id === row.id);
+  goToStep((own ?? steps.findLast((step) => beginningOf(step.row) <= momentOf(row)))?.number ?? 0);
+  const state = labStore.getState();
+  const isRestart = state.eventLog.withIds(row.events).some((event) => isLab(event, "restart"));
+  if (own !== undefined && !isRestart) return;
+  const { key, isStrong, request } = row.subject.key === null ? subjectOf(state) : row.subject;
+  labStore.setState({ subject: { key, isStrong, request, span: null, row: row.id } });
 }
 
 /** The moment of which forms and menus speak, because the next choice is made in it. Null is the present. */
@@ -132,4 +151,14 @@ labStore.subscribe((state, before) => {
     labStore.setState({ step: null });
     if (state.mode.kind === "live") state.showPresent();
   }
+});
+
+// The recording of a demonstration ends with its last step, and not with the stop of its nodes.
+labStore.subscribe((state) => {
+  const { mode, cursor, session, loading, eventLog } = state;
+  if (mode.kind === "live" || cursor !== null || loading !== null || session !== mode.session.id) return;
+  if (eventLog.isPart || !showsDemonstration(state)) return;
+  const steps = currentSteps();
+  const end = momentOfStep(state, steps, steps.length)!;
+  if (steps.length > 0 && end < eventLog.last) labStore.setState({ cursor: end, following: false });
 });

@@ -2,6 +2,7 @@
 import type { Key, NodeId, TimeMs } from "../../shared/ids.ts";
 import { readerOf } from "../../shared/kinds/readers.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
+import { isByHandAt } from "../../shared/trace/hand.ts";
 import { copiesAt } from "../../shared/trace/keys/copies.ts";
 import type { SessionModel } from "../../shared/trace/state/model.ts";
 import type { KeyCopies } from "../../shared/trace/keys/versions.ts";
@@ -37,7 +38,10 @@ export function shownKey(
       key,
       isStrong,
       owners: nodes,
-      copies: reader.strongCopiesAt(eventLog, model, key, at) ?? noCopies,
+      copies: {
+        ...(reader.strongCopiesAt(eventLog, model, key, at) ?? noCopies),
+        ...(isByHandAt(eventLog, at) && { isByHand: true }),
+      },
     };
   const owners = reader.ownersOf(model, nodes, key);
   return { key, isStrong, owners, copies: known ?? copiesAt(eventLog, key, at, owners) };

@@ -50,7 +50,6 @@ function DecisionView(props: Props) {
   return (
     <div className={styles["decision"]}>
       <div className={styles["words"]} aria-live="polite" aria-atomic>
-        {decision === undefined && <p className={styles["none"]}>No decision is recorded for this step.</p>}
         {decision !== undefined && !said.includes(decision.reason) && (
           <>
             <h3>
@@ -84,6 +83,7 @@ export function StepDecision({ form }: { readonly form: "panel" | "low panel" | 
       aria-label="Decision"
       data-part="decision"
       data-form={form}
+      data-empty={all.length === 0}
     >
       <DecisionView
         all={all}

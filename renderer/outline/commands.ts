@@ -1,7 +1,10 @@
 /** The commands that lead to the outline, and to the explanation of what is selected or chosen. */
-import { explainRow } from "../../shared/explain/causes/rows.ts";
+import { explainRowAtStep } from "../../shared/explain/causes/rows.ts";
 import { questionsAbout } from "../../shared/explain/causes/questions.ts";
+import { outlineAt } from "../../shared/trace/demonstration/past.ts";
+import { listMoment } from "../actions/waiting.ts";
 import type { WindowCommand } from "../base/commands.ts";
+import { currentSteps, showsDemonstration, stepShown } from "../base/demonstration.ts";
 import { beforeNextFrame } from "../base/next-frame.ts";
 import { currentOutline } from "../base/session/use-outline.ts";
 import { type LabStore, selectedEvent } from "../base/store.ts";
@@ -27,8 +30,10 @@ function explain(state: LabStore): void {
     if (question !== undefined) return askQuestion(question);
     return showToast({ level: "info", text: "This event needs no explanation. Press [ to go to its cause." });
   }
-  const row = findRow(currentOutline().rows, state.subject?.row ?? "");
-  const explanation = row && explainRow(inquiryOf(state), row);
+  const steps = showsDemonstration(state) ? currentSteps() : [];
+  const { rows } = outlineAt(state.eventLog, currentOutline(), listMoment(state));
+  const row = findRow(rows, state.subject?.row ?? steps[stepShown(state, steps) - 1]?.row.id ?? "");
+  const explanation = row && explainRowAtStep(inquiryOf(state), row);
   return explanation ? showSteps(explanation) : showOutline(state);
 }
 

@@ -1,6 +1,7 @@
 /** The lines of the outline's tree: the rows that pass the filter, and those inside the rows that are open. */
 import type { TimeMs } from "../../shared/ids.ts";
-import type { DemonstrationStep } from "../../shared/trace/demonstration/steps.ts";
+import { titleOnly } from "../../shared/trace/demonstration/past.ts";
+import { type DemonstrationStep, momentOf } from "../../shared/trace/demonstration/steps.ts";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 
 export const filters = {
@@ -75,15 +76,17 @@ export function linesOf(
   return list(all, null, 1);
 }
 
-/** When a row comes about. A conflict may have the time of its write, but shows only when the versions meet. */
-export const momentOf = ({ kind, at, chosenAt, subject }: OutlineRow): TimeMs =>
-  kind === "conflict" ? (subject.span?.to ?? at) : (chosenAt ?? at);
-
-/** The steps of a demonstration in their order, with what followed from them in between. */
+/**
+ * The steps of a demonstration in their order, with what followed from them in between. `rows` are those of the outline
+ * at the shown step, so the later steps have only their titles.
+ */
 export function rowsAmong(steps: readonly DemonstrationStep[], rows: readonly OutlineRow[]): OutlineRow[] {
   const ids = new Set(steps.map(({ row }) => row.id));
+  const known = new Map(rows.flatMap((row) => [row, ...(row.rows ?? [])]).map((row) => [row.id, row]));
   const others = rows.filter((row) => row.kind !== "hand" && !holds(row, ({ id }) => ids.has(id)));
-  return [...steps.map(({ row }) => row), ...others].sort((a, b) => momentOf(a) - momentOf(b));
+  return [...steps.map(({ row }) => known.get(row.id) ?? titleOnly(row)), ...others].sort(
+    (a, b) => momentOf(a) - momentOf(b),
+  );
 }
 
 /** The id of the last line up to a moment, or else of the first. */

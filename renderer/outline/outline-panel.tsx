@@ -1,13 +1,17 @@
 /** The panel "What happened": the outline of the session, under the counts that filter it. */
 import { useMemo, useState } from "react";
+import { summaryId } from "../../shared/explain/episodes/episodes.ts";
+import { describeRow } from "../../shared/explain/episodes/groups.ts";
+import { outlineAt } from "../../shared/trace/demonstration/past.ts";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
+import { useListMoment } from "../actions/waiting.ts";
 import { showsDemonstration, useSteps } from "../base/demonstration.ts";
 import { groupedCount } from "../base/format.ts";
 import { showEpisode, usePageEpisodes } from "../base/session/page-episodes.ts";
 import { useOutline } from "../base/session/use-outline.ts";
 import { useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
-import { rowsAmong, type Unfolding } from "./lines.ts";
+import { findRow, rowsAmong, type Unfolding } from "./lines.ts";
 import { OutlineTree } from "./outline-tree.tsx";
 import styles from "./outline.module.css";
 import { foldedIn } from "../../shared/trace/outline/rows.ts";
@@ -26,7 +30,8 @@ function spoken(rows: readonly OutlineRow[]): string {
 
 /** `isBrief`: it shares the column, so no row is explained. */
 export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
-  const { rows, counts, leftOut = 0 } = useOutline();
+  const [whole, at, eventLog] = [useOutline(), useListMoment(), useLab((state) => state.eventLog)];
+  const { rows, counts, leftOut = 0 } = useMemo(() => outlineAt(eventLog, whole, at), [eventLog, whole, at]);
   const [allSteps, hasSteps] = [useSteps(), useLab(showsDemonstration)];
   const steps = hasSteps ? allSteps : null;
   const listed = useMemo(() => (steps === null ? rows : rowsAmong(steps, rows)), [steps, rows]);
@@ -64,7 +69,7 @@ export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
           ))}
         </div>
       </div>
-      <PageEpisodes />
+      <PageEpisodes known={at !== null && at <= (allSteps.at(-2)?.until ?? -Infinity) ? rows : null} />
       <OutlineTree key={unfolding.filter} rows={listed} {...{ steps, unfolding, setUnfolding, isBrief }} />
       {unlisted > 0 && (
         <div className={styles["earlier"]}>
@@ -78,9 +83,16 @@ export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
   );
 }
 
-/** The episodes that the author of an exported page has chosen, with their notes, above its outline. */
-function PageEpisodes() {
-  const { episodes } = usePageEpisodes();
+/**
+ * The episodes that the author of an exported page has chosen, with their notes, above its outline. Before the last step of a
+ * demonstration, they are told as in the rows that are `known` by then.
+ */
+function PageEpisodes({ known }: { readonly known: readonly OutlineRow[] | null }) {
+  const episodes = usePageEpisodes().episodes.flatMap((episode) => {
+    if (known === null || episode.row === summaryId) return episode;
+    const row = findRow(known, episode.row);
+    return row === undefined ? [] : { ...episode, title: describeRow(row) };
+  });
   const chosen = useLab(({ subject }) => subject?.row);
   if (episodes.length === 0) return null;
   return (

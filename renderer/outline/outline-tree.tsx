@@ -3,19 +3,18 @@ import { ChevronRight } from "lucide-react";
 import { type KeyboardEvent, memo, type MouseEvent, useMemo, useState } from "react";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import { isRequest } from "../../shared/trace/clients/requests.ts";
-import type { DemonstrationStep } from "../../shared/trace/demonstration/steps.ts";
+import { type DemonstrationStep, momentOf } from "../../shared/trace/demonstration/steps.ts";
 import { useListMoment } from "../actions/waiting.ts";
-import { answeredAt } from "../base/answered.ts";
-import { goToStep, useStepShown } from "../base/demonstration.ts";
+import { goToRow, useStepShown } from "../base/demonstration.ts";
 import { compared } from "../base/compared.ts";
 import { minutesText, plural } from "../base/format.ts";
 import { useHasTimes } from "../base/session/imported.ts";
 import { labStore, selectedEvent, selectedId, useLab } from "../base/store.ts";
 import { chooseSubject, showRow } from "../base/subject.ts";
 import { WholeNames } from "../base/ui/whole-names.tsx";
-import { filters, findRow, type Line, lineAt, linesOf, momentOf, type Unfolding } from "./lines.ts";
+import { filters, findRow, type Line, lineAt, linesOf, type Unfolding } from "./lines.ts";
 import styles from "./outline.module.css";
-import { RowDetails } from "./row-details.tsx";
+import { RowDetails, RowExplanation } from "./row-details.tsx";
 import { useScrolling } from "./use-scrolling.ts";
 import { impactSummary } from "../../shared/trace/impact/table.ts";
 
@@ -64,11 +63,9 @@ function useCompared(): [string | null, (row: OutlineRow) => void] {
 /** The number of each row that is a step, the row of the shown step, and what had not happened by then. */
 function useNumbering(steps: Props["steps"]) {
   const numbers = useMemo(() => new Map(steps?.map(({ row, number }) => [row.id, number])), [steps]);
-  const [shown, at, eventLog] = [useStepShown(), useListMoment(), useLab((state) => state.eventLog)];
+  const [shown, at] = [useStepShown(), useListMoment()];
   const isLater = (row: OutlineRow) => at !== null && momentOf(row) > at;
-  const isOpen = ({ kind, subject }: OutlineRow) =>
-    at !== null && kind === "request" && (answeredAt(eventLog, subject.request) ?? at) > at;
-  return { numbers, current: steps?.[shown - 1]?.row.id ?? null, isLater, isOpen };
+  return { numbers, current: steps?.[shown - 1]?.row.id ?? null, isLater };
 }
 
 export function OutlineTree({ rows, steps, unfolding, setUnfolding, isBrief }: Props) {
@@ -80,16 +77,13 @@ export function OutlineTree({ rows, steps, unfolding, setUnfolding, isBrief }: P
     const at = selectedEvent(state)?.at ?? state.cursor;
     return at === null ? null : lineAt(lines, at);
   });
-  const { numbers, current, isLater, isOpen: wasOpen } = useNumbering(steps);
+  const { numbers, current, isLater } = useNumbering(steps);
   const hasGoneBack = useLab(({ step }) => step !== null);
   const tree = useScrolling(compared ?? chosen ?? (hasGoneBack ? current : null) ?? lookedAt);
   const stop = lines.find(({ id }) => id === (focused ?? chosen ?? current)) ?? lines.at(-1);
   // The steps of a demonstration stay one under the other, and none gives away what the class is asked.
   const answered = useAnswered(steps === null ? rows : []);
-  const choose = (row: OutlineRow) => {
-    const number = numbers.get(row.id);
-    return number === undefined ? chooseRow(row) : goToStep(number, true);
-  };
+  const [choose, Details] = steps === null ? [chooseRow, RowDetails] : [goToRow, RowExplanation];
   const { opened, pages } = unfolding;
 
   const open = (id: string, isOpen: boolean) =>
@@ -164,12 +158,11 @@ export function OutlineTree({ rows, steps, unfolding, setUnfolding, isBrief }: P
                 row={line.row}
                 hasDetails={line.id === chosen && !isBrief}
                 number={steps === null ? undefined : (numbers.get(line.id) ?? null)}
-                hasOutcome={!isLater(line.row) && !wasOpen(line.row)}
               />
             ) : (
               <div className={styles["earlier"]}>{plural(line.earlier, "earlier row")}…</div>
             )}
-            {"row" in line && line.id === (chosen ?? answered) && !isBrief && <RowDetails row={line.row} />}
+            {"row" in line && line.id === (chosen ?? answered) && !isBrief && <Details row={line.row} />}
           </div>
         ))}
       </div>
@@ -185,15 +178,13 @@ interface HeadProps {
   readonly hasDetails: boolean;
   /** In a demonstration, it stands in place of the time. Null for a row that is not a step. */
   readonly number: number | null | undefined;
-  /** False while the shown step is before its outcome. */
-  readonly hasOutcome: boolean;
 }
 
 /** A row of the outline: its time, its title and its outcome. Long texts wrap, so that no value is cut. */
-const RowHead = memo(({ row, hasDetails, number, hasOutcome }: HeadProps) => {
+const RowHead = memo(({ row, hasDetails, number }: HeadProps) => {
   const { at, title, impact, rows = [] } = row;
-  const cost = impact === undefined || hasDetails ? null : impactSummary(impact);
-  const outcome = hasOutcome ? (cost ?? row.outcome) : undefined;
+  const cost = impact === undefined || hasDetails || number !== undefined ? null : impactSummary(impact);
+  const outcome = cost ?? row.outcome;
   return (
     <div className={styles["head"]}>
       {number !== undefined && <span className={styles["number"]}>{number} </span>}

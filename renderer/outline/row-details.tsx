@@ -1,7 +1,7 @@
 /** The chosen row of the outline says why it happened, and offers what can be done about it. */
 import { useCallback } from "react";
-import { explainRow } from "../../shared/explain/causes/rows.ts";
-import type { Inquiry } from "../../shared/explain/explanation.ts";
+import { explainRow, explainRowAtStep } from "../../shared/explain/causes/rows.ts";
+import type { Explanation, Inquiry } from "../../shared/explain/explanation.ts";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import { findCommand, isEnabled, runCommand } from "../base/commands.ts";
 import { openTransferDialog } from "../base/host/transfer-dialog.ts";
@@ -19,6 +19,40 @@ import { ImpactView } from "../base/ui/impact-view.tsx";
 import { tableOfRow } from "../../shared/trace/impact/table.ts";
 import { ConditionsNote } from "../base/conditions-note.tsx";
 import { ComparisonView } from "../causes/compared-table.tsx";
+
+function Account({ explanation }: { readonly explanation: Explanation }) {
+  const { stages, question, answer, comparison } = explanation;
+  return (
+    <>
+      {stages === undefined ? (
+        <p>
+          <WholeNames text={answer} />
+        </p>
+      ) : (
+        <>
+          <h3>
+            <WholeNames text={question} />
+          </h3>
+          <Stages stages={stages} />
+        </>
+      )}
+      {comparison && <ComparisonView comparison={comparison} />}
+    </>
+  );
+}
+
+/** In a demonstration, a row says only what is known at the shown step, and offers nothing. */
+export function RowExplanation({ row }: { readonly row: OutlineRow }) {
+  const explain = useCallback((inquiry: Inquiry) => explainRowAtStep(inquiry, row), [row]);
+  const explanation = useExplanation(explain, row.kind === "fault");
+  return (
+    explanation !== null && (
+      <div className={styles["details"]} data-details>
+        <Account explanation={explanation} />
+      </div>
+    )
+  );
+}
 
 export function RowDetails({ row }: { readonly row: OutlineRow }) {
   const eventLog = useLab((state) => state.eventLog);
@@ -45,20 +79,7 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
   if (explanation === null && followUp === null && !canExport && table === null) return null;
   return (
     <div className={styles["details"]} data-details>
-      {explanation?.stages && (
-        <>
-          <h3>
-            <WholeNames text={explanation.question} />
-          </h3>
-          <Stages stages={explanation.stages} />
-        </>
-      )}
-      {explanation !== null && explanation.stages === undefined && (
-        <p>
-          <WholeNames text={explanation.answer} />
-        </p>
-      )}
-      {explanation?.comparison && <ComparisonView comparison={explanation.comparison} />}
+      {explanation !== null && <Account explanation={explanation} />}
       {table !== null && <ImpactView table={table} />}
       {row.impact !== undefined && (
         <ConditionsNote from={row.impact.span.from} to={row.impact.span.to ?? Infinity} />

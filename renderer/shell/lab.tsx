@@ -14,6 +14,7 @@ import { InspectorColumn } from "./inspector-column.tsx";
 import { LabGuard } from "./lab-guard.tsx";
 import { LabViews } from "./lab-views.tsx";
 import styles from "./lab.module.css";
+import { LogsBeside } from "./logs-beside.tsx";
 import { RecordingBar } from "./recording-bar.tsx";
 import { Split } from "./split.tsx";
 import { TimelinePanel } from "./timeline-panel.tsx";
@@ -23,7 +24,9 @@ import { useIsProofShown } from "../base/shown-proof.ts";
 // One element, so that the timeline is not drawn again when a view opens.
 const timeline = (
   <LabGuard subject="timeline">
-    <TimelinePanel />
+    <LogsBeside>
+      <TimelinePanel />
+    </LogsBeside>
   </LabGuard>
 );
 const guardedInspector = (

@@ -124,7 +124,7 @@ function LabLecture() {
   const side = hasWaiting ? views.find(({ replacesMapByHand }) => replacesMapByHand) : undefined;
   const Side = side?.Content ?? ClusterMap;
   const pointed = hasWaiting ? (
-    <WaitingPanel views={views.filter(({ id }) => id !== (side?.id ?? "cluster"))} />
+    <WaitingPanel views={views.filter(({ id }) => side !== undefined || id !== "cluster")} />
   ) : (
     show && createElement(shownAlone(viewShown(show)), { isLarge: true })
   );

@@ -1,4 +1,5 @@
 import { FilterX } from "lucide-react";
+import { isByHand } from "../actions/waiting.ts";
 import { hasGossip, useFeature } from "../base/features.ts";
 import { useKind } from "../base/kind-views.ts";
 import { isImported, useHasTimes, useShownAxis } from "../base/session/imported.ts";
@@ -64,6 +65,8 @@ function Tools() {
   // Without gossip or heartbeats, the two finer levels are the same.
   const hasFinest = [useLab(hasGossip), timeline?.hasHeartbeats, detail === "everything"].includes(true);
   const offered = hasFinest ? details : details.slice(0, -1);
+  // By hand, only the story has the letters. Another level, chosen by a command, shows the way back.
+  const hasLevels = !useLab(isByHand) || detail !== "story";
   return (
     <>
       <BackToPresent />
@@ -78,12 +81,14 @@ function Tools() {
         </Button>
       )}
       {detail === "story" ? <ClocksChoice /> : <AxisChoice />}
-      <WordChoice
-        label="Detail"
-        options={offered.map((name) => ({ name, label: name, about: about[name] }))}
-        value={detail}
-        onChange={setDetail}
-      />
+      {hasLevels && (
+        <WordChoice
+          label="Detail"
+          options={offered.map((name) => ({ name, label: name, about: about[name] }))}
+          value={detail}
+          onChange={setDetail}
+        />
+      )}
       <TimelineMenu />
     </>
   );
@@ -107,7 +112,7 @@ function Time() {
   return (
     <>
       {!isLive && transport}
-      <StepRow>{transport}</StepRow>
+      <StepRow />
     </>
   );
 }

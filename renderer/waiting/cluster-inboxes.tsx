@@ -1,11 +1,14 @@
 /** The waiting messages of a demonstration, under what each node holds of the followed key. */
 import { Fragment, useLayoutEffect } from "react";
+import { beginningOf } from "../../shared/trace/demonstration/steps.ts";
 import { naturalOrder } from "../../shared/trace/event-log.ts";
 import { nodesLabel } from "../../shared/trace/faults/labels.ts";
+import { handPeriod, momentAfter } from "../../shared/trace/hand.ts";
 import { inItsLog } from "../../shared/trace/keys/versions.ts";
 import { useListMoment, useWaiting } from "../actions/waiting.ts";
 import { answeredAt } from "../base/answered.ts";
 import { registerCommands, runCommand } from "../base/commands.ts";
+import { useSteps } from "../base/demonstration.ts";
 import { type ShownNode, shownNodes } from "../base/nodes.ts";
 import type { OfferedMessage } from "../base/offers.ts";
 import { numbersAt, type ShownKey } from "../base/shown-key.ts";
@@ -24,10 +27,13 @@ import styles from "./panel.module.css";
 function roomIn(size: Size | null): { readonly columns: number; readonly cards: number } {
   const { width, height, em } = size ?? { width: 0, height: 0, em: 1 };
   return {
-    columns: Math.floor((width / em - 3.2) / 13.8),
+    columns: Math.floor((width / em - 2) / 11.6),
     cards: Math.max(1, Math.floor((height / em - 2.3) / 6.3)),
   };
 }
+
+/** With more inboxes than this, a full card would be too narrow. */
+const roomyMax = 4;
 
 function Holdings({ node, status, shown }: ShownNode & { readonly shown: ShownKey | undefined }) {
   const isPast = useLab(({ cursor, step }) => cursor !== null && step === null);
@@ -64,11 +70,14 @@ function bodyOf(chips: readonly MessageChip[]) {
   ));
 }
 
-function Introduction({ isPast }: { readonly isPast: boolean }) {
+/** It stands until the first step by hand. */
+function Introduction() {
   const { isManual } = useSteadyModel().raft;
-  if (isPast) return <p className={styles["introduction"]}>Nothing waited at this step.</p>;
+  const last = useSteps().at(-1);
+  const began = useLab(({ eventLog }) => handPeriod(eventLog, momentAfter(null))?.began.at);
+  if (last !== undefined && beginningOf(last.row) >= (began ?? -Infinity)) return null;
   return (
-    <div className={styles["introduction"]} onClickCapture={ignoreSecondClick}>
+    <div className={styles["introduction"]} data-introduction onClickCapture={ignoreSecondClick}>
       <p>
         <b>Nothing waits. You are the network.</b> Write or read, and each message waits here until you
         deliver or drop it.{" "}
@@ -81,7 +90,8 @@ function Introduction({ isPast }: { readonly isPast: boolean }) {
   );
 }
 
-export function ClusterInboxes() {
+/** `hasValues` is false while the Raft logs are in sight, because they show the values. */
+export function ClusterInboxes({ hasValues }: { readonly hasValues: boolean }) {
   const waiting = useWaiting();
   const [at, eventLog] = [useListMoment(), useLab((state) => state.eventLog)];
   // The lab may list a message before the page has the events of its sender.
@@ -121,17 +131,19 @@ export function ClusterInboxes() {
               key={name}
               node={name}
 
-              heading={node && <Holdings {...node} shown={shown} />}
+              heading={node && <Holdings {...node} shown={hasValues ? shown : undefined} />}
               above={obstacle && <p className={styles["obstacle"]}>{obstacle}</p>}
               messages={messages}
               finished={finished}
-              isCompact={messages.length + (obstacle ? 1 : 0) > cards || names.length > columns}
+              isLow={
+                messages.length + (obstacle ? 1 : 0) > cards || names.length > Math.min(columns, roomyMax)
+              }
               bodyOf={(message) => bodyOf(messageChips(eventLog, message, shown, at))}
             />
           );
         })}
       </Inboxes>
-      {waiting.length === 0 && <Introduction isPast={at !== null} />}
+      {waiting.length === 0 && at === null && <Introduction />}
     </div>
   );
 }

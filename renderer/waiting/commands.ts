@@ -1,6 +1,6 @@
 /** The commands of the live cluster's mode By hand. */
-import { create } from "zustand";
-import { passMsUsual } from "../../shared/contract/hand.ts";
+import { passMsMax, passMsUsual } from "../../shared/contract/hand.ts";
+import { formatDuration } from "../../shared/text/settings/phrases.ts";
 import { waitingAt } from "../../shared/trace/demonstration/waiting.ts";
 import { act } from "../actions/act.ts";
 import { cancelContinuing, useContinuation } from "../actions/continuing.ts";
@@ -10,8 +10,8 @@ import { choiceProblem } from "../base/demonstration.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { focusMessage, listKeys } from "./keys.ts";
 
-/** The longest time that Let time pass takes. */
-export const usePassLimit = create<{ readonly ms: number }>()(() => ({ ms: passMsUsual }));
+/** The other limits of Let time pass, in milliseconds. */
+export const passLimits = [100, 1_000, 5_000, 300_000, passMsMax];
 
 const common = { group: "Cluster", live: true, needs: ["host", "keys"] } as const;
 
@@ -60,8 +60,17 @@ export const byHandCommands: readonly WindowCommand[] = [
     keywords: "by hand timers time-out election",
     enabled: isIdle,
     refusal: choiceProblem,
-    run: () => act([{ command: "hand.passTime", params: usePassLimit.getState() }]),
+    run: () => act([{ command: "hand.passTime", params: { ms: passMsUsual } }]),
   },
+  ...passLimits.map((ms): WindowCommand => ({
+    ...common,
+    id: `waiting.pass.${ms}`,
+    title: `Let up to ${formatDuration(ms)} pass`,
+    keywords: "by hand time timers",
+    enabled: isIdle,
+    refusal: choiceProblem,
+    run: () => act([{ command: "hand.passTime", params: { ms } }]),
+  })),
   {
     ...common,
     id: "waiting.cancel",

@@ -87,15 +87,18 @@ interface InboxProps {
   /** Further messages, which are folded because their requests have their answers. */
   readonly finished?: readonly OfferedMessage[];
   /** Each message is one row, and a click on its words delivers it. */
-  readonly isCompact: boolean;
+  readonly isCompact?: boolean;
+  /** A card has its buttons at the end of its text, and only Deliver is a word. */
+  readonly isLow?: boolean;
   readonly bodyOf: (message: OfferedMessage) => ReactNode;
 }
 
 function Message({
   message,
-  isCompact,
+  isCompact = false,
+  isLow = false,
   bodyOf,
-}: Pick<InboxProps, "isCompact" | "bodyOf"> & { readonly message: OfferedMessage }) {
+}: Pick<InboxProps, "isCompact" | "isLow" | "bodyOf"> & { readonly message: OfferedMessage }) {
   const { label, words, from, to, messageId, values } = message;
   // A button that is removed under the pointer reports no leave.
   useEffect(
@@ -120,15 +123,18 @@ function Message({
       <b>{words}</b> <span className={styles["sender"]}>from {from}</span> {bodyOf(message)}
     </Face>
   );
+  const hasIcons = isCompact || isLow;
   return (
-    <li data-message={label} className={isCompact ? undefined : styles["card"]}>
+    <li data-message={label} className={isCompact ? undefined : styles[isLow ? "low" : "card"]}>
       {!isCompact && face}
-      {/* One button for both looks, so that it keeps the focus when the list grows. */}
-      <OfferButton data-choice className={isCompact ? styles["wide"] : undefined} {...propsOf("deliver")}>
-        {isCompact ? face : "Deliver"}
-      </OfferButton>
-      <OfferButton {...propsOf("drop")}>{isCompact ? <X aria-hidden /> : "Drop"}</OfferButton>
-      <OfferButton {...propsOf("duplicate")}>{isCompact ? <Copy aria-hidden /> : "Duplicate"}</OfferButton>
+      {/* The same buttons for all looks, so that they keep the focus when the list grows. */}
+      <span className={styles["verbs"]}>
+        <OfferButton data-choice className={isCompact ? styles["wide"] : undefined} {...propsOf("deliver")}>
+          {isCompact ? face : "Deliver"}
+        </OfferButton>
+        <OfferButton {...propsOf("drop")}>{hasIcons ? <X aria-hidden /> : "Drop"}</OfferButton>
+        <OfferButton {...propsOf("duplicate")}>{hasIcons ? <Copy aria-hidden /> : "Duplicate"}</OfferButton>
+      </span>
     </li>
   );
 }
@@ -168,7 +174,7 @@ export function Inbox({ node, heading, above, below = [], messages, finished = [
           </summary>
           <ul>
             {finished.slice(0, listedMax).map((message) => (
-              <Message key={message.id} message={message} {...look} isCompact />
+              <Message key={message.id} message={message} {...look} isLow />
             ))}
           </ul>
         </details>

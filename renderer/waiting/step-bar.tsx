@@ -52,8 +52,7 @@ function Move(props: { readonly id: string; readonly isPossible: boolean; readon
   );
 }
 
-/** `rest` fills the row while the present is shown. */
-export function StepBar({ rest }: { readonly rest?: ReactNode }) {
+export function StepBar() {
   const [number, count] = [useStepShown(), useSteps().length];
   const { place, consequence } = usePlace();
   const { underWay, failure } = useContinuation();
@@ -84,14 +83,13 @@ export function StepBar({ rest }: { readonly rest?: ReactNode }) {
           Show the first run
         </Button>
       )}
-      {isFree && !isPast && rest}
     </section>
   );
 }
 
 /** The bar as a row of the lab. */
-export const StepRow = ({ children }: { readonly children?: ReactNode }) => (
+export const StepRow = () => (
   <div className={styles["row"]}>
-    <StepBar rest={children} />
+    <StepBar />
   </div>
 );

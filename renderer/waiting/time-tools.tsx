@@ -1,18 +1,17 @@
 /** Deliver all and Let time pass, and the line that says what the nodes' time does. */
-import { passMsMax, passMsUsual } from "../../shared/contract/hand.ts";
+import { ChevronDown } from "lucide-react";
+import { passMsUsual } from "../../shared/contract/hand.ts";
 import { formatDuration } from "../../shared/text/settings/phrases.ts";
 import { duration } from "../../shared/text/time.ts";
 import { detailOf } from "../../shared/events/typed.ts";
 import { handOf } from "../actions/waiting.ts";
-import { findCommand, isEnabled, runCommand } from "../base/commands.ts";
-import { type LabStore, useLab } from "../base/store.ts";
+import { commandItem, findCommand, isEnabled, runCommand } from "../base/commands.ts";
+import { labStore, type LabStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
-import { Select } from "../base/ui/field.tsx";
+import { Menu } from "../base/ui/menu.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
-import { usePassLimit } from "./commands.ts";
+import { passLimits } from "./commands.ts";
 import styles from "./panel.module.css";
-
-const limits = [100, 1_000, 5_000, passMsUsual, 300_000, passMsMax];
 
 const endings = {
   message: ", until a new message waited.",
@@ -70,7 +69,6 @@ function CommandButton(props: { readonly id: string; readonly label: string; rea
 
 export function TimeTools() {
   const isBusy = useLab((state) => handOf(state)?.busy != null);
-  const { ms } = usePassLimit();
   const [isLive, isPage] = [useLab(({ mode }) => mode.kind === "live"), useLab((state) => state.isPage)];
   if (!isLive)
     return (
@@ -84,6 +82,8 @@ export function TimeTools() {
     );
   return (
     <span className={styles["time"]}>
+      {/* It comes first, so that no button moves under the pointer. */}
+      {isBusy && <CommandButton id="waiting.cancel" label="Cancel" about="Stop here" />}
       <CommandButton
         id="waiting.all"
         label="Deliver all"
@@ -92,18 +92,16 @@ export function TimeTools() {
       <CommandButton
         id="waiting.pass"
         label="Let time pass"
-        about="Run the timers until a new message waits, a request ends, or the chosen time is over"
+        about={`Run the timers until a new message waits or a request ends, for at most ${formatDuration(passMsUsual)}`}
       />
-      {isBusy ? (
-        <CommandButton id="waiting.cancel" label="Cancel" about="Stop here" />
-      ) : (
-        <Select
+      <Menu entries={() => passLimits.map((ms) => commandItem(`waiting.pass.${ms}`, labStore.getState()))}>
+        <Button
+          variant="quiet"
+          icon={ChevronDown}
+          title="Longest time to pass"
           aria-label="Longest time to pass"
-          value={ms}
-          options={limits.map((limit) => [limit, `up to ${formatDuration(limit)}`])}
-          onValue={(value) => usePassLimit.setState({ ms: Number(value) })}
         />
-      )}
+      </Menu>
     </span>
   );
 }

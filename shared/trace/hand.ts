@@ -48,6 +48,10 @@ export function handPeriod(eventLog: EventLog, from: Moment, to = from): HandPer
   return began === undefined || (ended && timeOrder(ended, from) < 0) ? undefined : { began, ended };
 }
 
+/** Null means the end of the event log. */
+export const isByHandAt = (eventLog: EventLog, at: TimeMs | null): boolean =>
+  handPeriod(eventLog, momentAfter(at)) !== undefined;
+
 /**
  * How much time passed for the nodes between two times. By hand it passes in jumps that are not recorded. So each
  * "hand-pass" that begins between them counts as a whole.

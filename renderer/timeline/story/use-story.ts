@@ -14,11 +14,12 @@ import { isSameStory, storyOf } from "../../../shared/pictures/story/story.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";
 import { labLane, type RecordedEvent } from "../../../shared/events/event.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
+import { eventLogAt } from "../../../shared/trace/demonstration/past.ts";
 import { isRequest } from "../../../shared/trace/clients/requests.ts";
 import { eventsOfKey, holdingsOf } from "../../../shared/trace/search/subjects.ts";
 import { type Trace, traceAround } from "../../../shared/trace/imported/traces.ts";
 import { isLocal } from "../../../shared/events/typed.ts";
-import { useWaiting } from "../../actions/waiting.ts";
+import { listMoment, useWaiting } from "../../actions/waiting.ts";
 import { showsDemonstration } from "../../base/demonstration.ts";
 import { useSubject } from "../../base/subject.ts";
 import { useFollowedTrace } from "../../base/session/imported.ts";
@@ -64,6 +65,15 @@ function untilOf(state: LabStore): TimeMs | null {
   const { cursor, eventLog, unfolding } = state;
   if (cursor === null || unfolding) return cursor;
   return askedOf(state).reduce((until, id) => Math.max(until, eventLog.event(id)?.at ?? until), cursor);
+}
+
+/** At an earlier step of a demonstration, the story is made from the events up to then, so that no label knows more. */
+function toldOf(state: LabStore): EventLog {
+  const at = listMoment(state);
+  return (
+    (at !== null && (untilOf(state) ?? Infinity) <= at ? eventLogAt(state.eventLog, at) : null) ??
+    state.eventLog
+  );
 }
 
 /** Whether the list of waiting messages is of the moment that is drawn. */
@@ -159,7 +169,7 @@ export function useStory(
     () =>
       (mustCheck = false): Built => {
         const state = labStore.getState();
-        const { eventLog } = state;
+        const eventLog = toldOf(state);
         const scope = scopeOf(eventLog, subject);
         const also = [...askedOf(state), ...(matches.size <= 12 ? matches : [])].filter(
           (id) => eventLog.event(id)?.node !== labLane,

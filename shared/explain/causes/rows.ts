@@ -3,8 +3,10 @@ import { isLab } from "../../events/typed.ts";
 import { explainerOf } from "../../kinds/questions.ts";
 import { listed } from "../../text/listed.ts";
 import { withCommas } from "../../text/phrases.ts";
+import { eventLogAt } from "../../trace/demonstration/past.ts";
+import { Causality } from "../../trace/order/causality.ts";
 import type { OutlineRow, RowKind } from "../../trace/outline/types.ts";
-import { type Explanation, type Inquiry, withGaps } from "../explanation.ts";
+import { type Explanation, Inquiry, withGaps } from "../explanation.ts";
 import type { Question } from "./question.ts";
 import { questionsAbout } from "./questions.ts";
 import { explainUnanswered } from "./unanswered.ts";
@@ -40,6 +42,12 @@ export function explainRow(inquiry: Inquiry, row: OutlineRow): Explanation | nul
   if (question !== undefined) return question.explain();
   const draft = own ?? explainUnanswered(inquiry, row);
   return draft && withGaps(eventLog, inquiry.checked(draft));
+}
+
+/** For a demonstration: it reads no event after the inquiry's moment. */
+export function explainRowAtStep(inquiry: Inquiry, row: OutlineRow): Explanation | null {
+  const past = eventLogAt(inquiry.eventLog, inquiry.until) ?? inquiry.eventLog;
+  return explainRow(past === inquiry.eventLog ? inquiry : new Inquiry(past, new Causality(past)), row);
 }
 
 /** How the failures among many requests divide by outcome. */

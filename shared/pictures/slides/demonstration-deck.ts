@@ -44,7 +44,7 @@ export function asDemonstration(deck: Deck, run: Run, holds: boolean): Deck {
       const own = chosen[index - before]!;
       const end = own.length > 0 ? endOf(run, own.at(-1)!) : (step.next ?? run.until(undefined).all.at(-1)!);
       if (timeOrder(moment, end) < 0) moment = end;
-      const caption = own.length > 0 ? captionOf(own) : capitalised(stepText(step.event.detail));
+      const caption = own.length > 0 ? captionOf(run, own) : capitalised(stepText(step.event.detail));
       return { ...slide, ...slideAt(run, moment, clients), caption, text: textOf(run.eventLog, own) };
     }
     if (kind !== "answer" || !holds) return slide;

@@ -28,8 +28,15 @@ export function endOf(moments: Moments, { row, until }: DemonstrationStep): Reco
     .reduce((latest, event) => (timeOrder(latest, event) < 0 ? event : latest));
 }
 
-export const captionOf = (steps: readonly DemonstrationStep[]): string =>
-  shortened(steps.map(({ number, row }) => `Step ${number}: ${row.title}`).join(". "), lettersMax);
+/** A request names its client only once a second client has appeared. */
+function titleOf(moments: Moments, step: DemonstrationStep): string {
+  const { id, kind, title } = step.row;
+  const rows = kind === "request" ? outlineOf(moments.until(endOf(moments, step))).rows : [];
+  return rows.find((row) => row.id === id)?.title ?? title;
+}
+
+export const captionOf = (moments: Moments, steps: readonly DemonstrationStep[]): string =>
+  shortened(steps.map((step) => `Step ${step.number}: ${titleOf(moments, step)}`).join(". "), lettersMax);
 
 /** What a node decided in the last of these steps, and why. */
 export function textOf(eventLog: EventLog, steps: readonly DemonstrationStep[]): string | null {
@@ -111,6 +118,6 @@ export const stepSlides = (moments: Moments): Slide[] =>
   stepsIn(moments.eventLog).map((step) => ({
     ...slideAt(moments, endOf(moments, step)),
     kind: "step",
-    caption: captionOf([step]),
+    caption: captionOf(moments, [step]),
     text: textOf(moments.eventLog, [step]),
   }));

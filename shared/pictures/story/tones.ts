@@ -34,9 +34,16 @@ export function nodeTone(node: string, lanes: readonly string[]): NodeTone {
 /**
  * The colour of each version of a key, by its dot. The newest versions have a colour each, in the order of their
  * writes, and so have the versions that last-write-wins discarded for them. Replaced versions are grey, and so are
- * the earlier ones where there are more versions than colours.
+ * the earlier ones where there are more versions than colours. By hand, each version keeps its colour, as on a slide.
  */
-export function valueTones({ writes, newest, losses, copies }: KeyCopies): (dot: string) => ValueTone {
+export function valueTones({
+  writes,
+  newest,
+  losses,
+  copies,
+  isByHand,
+}: KeyCopies): (dot: string) => ValueTone {
+  if (isByHand) return tonesInTurn([...writes.keys()]);
   const discarded = losses.filter(({ by }) => newest.includes(by)).map(({ dot }) => dot);
   // The write that replaced all others may have been lost with its disk.
   const lost = newest.length === 0 ? [...writes.values()].slice(-1).filter(({ op }) => op === "put") : [];

@@ -5,6 +5,7 @@ import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { requestOf } from "../../trace/clients/requests.ts";
 import { detailOf, typed } from "../../events/typed.ts";
+import { isByHandAt } from "../../trace/hand.ts";
 import { contentOf, contentText, copiesOf, versionOf } from "../../trace/keys/versions.ts";
 import { tonesInTurn, valueTones } from "./tones.ts";
 import type { Value } from "./types.ts";
@@ -58,7 +59,7 @@ export function storedValues(
   newFrom: RecordedEvent | null,
 ): Values {
   const past = readerOf(eventLog).versionsAt(eventLog, key, until);
-  const copies = copiesOf(past, []);
+  const copies = copiesOf({ ...past, ...(isByHandAt(eventLog, until) && { isByHand: true }) }, []);
   const writes = [...copies.writes.values()].sort((a, b) => a.at - b.at);
   const isNew = ({ request }: (typeof writes)[number]) => (request ?? 0) > newFrom!.id;
   // On a slide, a value that is written twice has the same colour both times.

@@ -25,6 +25,10 @@ const chosenKinds: ReadonlySet<RowKind> = new Set([
 
 export const beginningOf = ({ chosenAt, at }: OutlineRow): TimeMs => chosenAt ?? at;
 
+/** When a row comes about. A conflict may have the time of its write, but shows only when the versions meet. */
+export const momentOf = (row: OutlineRow): TimeMs =>
+  row.kind === "conflict" ? (row.subject.span?.to ?? row.at) : beginningOf(row);
+
 function chosenIn(row: OutlineRow): readonly OutlineRow[] {
   const isChosen = row.chosenAt === undefined ? chosenKinds.has(row.kind) : row.chosenAt !== null;
   if (!isChosen) return [];

@@ -3,6 +3,7 @@ import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { isJoined } from "../cluster.ts";
 import { blindSpot } from "../gaps.ts";
+import { isByHandAt } from "../hand.ts";
 import type { EventLog } from "../event-log.ts";
 import { copiesOf, type KeyCopies } from "./versions.ts";
 
@@ -13,7 +14,10 @@ export function copiesAt(
   at: TimeMs | null,
   owners: readonly NodeId[] = [],
 ): KeyCopies {
-  const versions = readerOf(eventLog).versionsAt(eventLog, key, at);
+  const versions = {
+    ...readerOf(eventLog).versionsAt(eventLog, key, at),
+    ...(isByHandAt(eventLog, at) && { isByHand: true as const }),
+  };
   if (!isJoined(eventLog)) return copiesOf(versions, owners);
   const unknownAt = eventLog.lanes.filter((node) => {
     const since = versions.stored.get(node)?.at(-1)?.event.at ?? -Infinity;

@@ -99,6 +99,8 @@ export interface KeyCopies {
   readonly losses: readonly Loss[];
   /** All nodes of which the recording does not show what they hold, owners or not. */
   readonly unknownAt?: readonly NodeId[];
+  /** Present while messages are delivered by hand. */
+  readonly isByHand?: true;
 }
 
 /** What a node has of the key, from an event on. */

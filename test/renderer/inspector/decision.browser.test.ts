@@ -41,13 +41,13 @@ it("follows the steps, with its numbers and its label, and offers each decision 
 
   await choice(page, "Drop", "copy node-1 → node-2").click();
   await atStep(page, 4, 4);
-  await says("No decision is recorded for this step.");
+  await expect.poll(() => panel().innerText()).toBe("");
   await label("keeps both").waitFor({ state: "detached" });
   await goBack(page);
   await says("node-3 keeps both");
   await page.keyboard.press("PageDown");
   await atStep(page, 4, 4);
-  await says("No decision is recorded for this step.");
+  await expect.poll(() => panel().innerText()).toBe("");
 
   // Both writes get their answers, and two nodes get eggs.
   await real.button("Deliver all").click();

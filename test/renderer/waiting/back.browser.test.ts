@@ -22,7 +22,7 @@ afterEach(() => {
   expect(real.complaints).toEqual([]);
 });
 
-it("only looks, by buttons, keys and rows, and acts on the present after a look at a conflict", async () => {
+it("only looks, by buttons, keys and rows, and explains a conflict at its step", async () => {
   const { page } = real;
   const first = await session();
   await beginFirstDemonstration(page);
@@ -43,6 +43,8 @@ it("only looks, by buttons, keys and rows, and acts on the present after a look 
 
   await row(/cart = milk/).click();
   await atStep(page, 2, 8);
+  expect(await row(/cart = milk/).innerText()).toMatch(/waits$/);
+  expect(await page.locator("[data-details], [data-kind=conflict]").count()).toBe(0);
   await choice(page, "Deliver", "copy node-1 → node-2").waitFor();
   await page.keyboard.press("PageDown");
   await atStep(page, 3, 8);
@@ -53,7 +55,15 @@ it("only looks, by buttons, keys and rows, and acts on the present after a look 
   await page.keyboard.press("l");
   expect(await statuses()).toEqual(["running", "killed", "running"]);
 
+  await row(/node-2 killed/).click();
+  await atStep(page, 8, 8);
+  await labelOf(page, "milk").first().waitFor();
   await row(/Conflict in cart/).click();
+  await atStep(page, 6, 8);
+  await row(/Conflict in cart/)
+    .getByRole("table")
+    .waitFor();
+  await real.button("Back to the present").click();
   await atStep(page, 8, 8);
   await kill("node-1");
   await atStep(page, 9, 9);
@@ -113,6 +123,7 @@ it("makes a fault in the past, in Present, and continues the first run from its 
   await expect.poll(statuses, { timeout: 30_000 }).toEqual(["running", "killed", "running"]);
   await real.button("Show the first run").click();
   await holdingsOf(page, "node-3").getByText("killed").waitFor();
+  expect(await page.getByText("stopped").count()).toBe(0);
   await page.keyboard.press("PageUp");
   await atStep(page, 1, 2);
   await choice(page, "Deliver", "copy node-1 → node-3").click();

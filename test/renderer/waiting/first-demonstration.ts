@@ -6,7 +6,7 @@ const milkForThird = "copy node-1 → node-3";
 
 async function deliverAll(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Deliver all" }).click();
-  await page.getByText("Nothing waits.").waitFor();
+  await page.locator("[data-part=waiting] [data-empty=true]").waitFor();
   await atStep(page, 7, 7);
 }
 

@@ -117,7 +117,10 @@ it("shows figure 8, and goes back for its other ending", { timeout: 600_000 }, a
   await begin();
   await write(1, "v2");
   await choose("Deliver", "entry 1>2");
-  await real.page.getByRole("region", { name: "node-2" }).getByText("v2, in its log").waitFor();
+  await real.page
+    .getByRole("row", { name: /^node-2/ })
+    .getByText("v2", { exact: true })
+    .waitFor();
   await atNode("Kill", 1);
   await choose("Drop", "entry 1>3", "entry 1>4", "entry 1>5");
   await campaign(5);

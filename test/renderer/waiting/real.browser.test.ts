@@ -57,6 +57,7 @@ it("follows the tutorial to both of its endings, and opens its saved file by han
   await page.getByText("Recorded session").waitFor();
   await atStep(page, 7, 7);
   await holdingsOf(page, "node-1").getByText("milk").waitFor();
+  expect(await labelOf(page, "stopped").count()).toBe(0);
 
   await dropFile(page, "cart.yaml", file);
   await page.getByRole("navigation", { name: "Clicker" }).waitFor();

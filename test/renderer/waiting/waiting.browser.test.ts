@@ -80,11 +80,13 @@ it("lets a stated time pass, or cancels it, while the load rests", async () => {
   await enterByHand(real.page);
   await real.running.call("load.set", { running: true });
   await real.page.getByRole("button", { name: "Load: paused" }).waitFor();
-  await panel().getByRole("combobox").selectOption("up to 100 ms");
-  await real.button("Let time pass").click();
+  const pass = async (limit: string) => {
+    await real.button("Longest time to pass").click();
+    await real.page.getByRole("menuitem", { name: `Let up to ${limit} pass` }).click();
+  };
+  await pass("100 ms");
   await says("100 ms passed, and nothing new waits.");
-  await panel().getByRole("combobox").selectOption("up to 1 h");
-  await real.button("Let time pass").click();
+  await pass("1 h");
   await panel().getByRole("progressbar").waitFor();
   await real.button("Cancel").click();
   await says("until you cancelled.");
@@ -95,6 +97,7 @@ it("takes one message for a double click, and folds the ack of a finished reques
   await writeByHand();
   await choice(page, "Duplicate", toSecond).click();
   await labelOf(page, "c").waitFor();
+  expect(await choice(page, "Deliver", toSecond).allInnerTexts()).toEqual(["Deliver", "Deliver"]);
   const first = choice(page, "Drop", toSecond).first();
   await first.hover();
   await page.mouse.down();

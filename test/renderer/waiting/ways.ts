@@ -23,7 +23,7 @@ export const choice = (page: Page, verb: string, message: string): Locator =>
   page.getByRole("button", { name: new RegExp(`^${verb} \\w+: ${message}$`) });
 
 export const letterOf = async (page: Page, message: string): Promise<string> =>
-  (await choice(page, "Deliver", message).locator("..").getAttribute("data-message"))!;
+  (await choice(page, "Deliver", message).locator("../..").getAttribute("data-message"))!;
 
 export const stepBar = (page: Page): Locator => page.getByRole("region", { name: "Steps" });
 

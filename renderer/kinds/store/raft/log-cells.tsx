@@ -1,5 +1,6 @@
 /** A log as a row of cells that show their terms, as in the figures of the Raft paper. */
 import { Toolbar } from "radix-ui";
+import { writeOfEntry } from "../../../../shared/kinds/store/trace/raft/logged.ts";
 import { formatIndex, type RaftMember, termAt } from "../../../../shared/kinds/store/trace/raft/state.ts";
 import { labStore, selectedId, useLab } from "../../../base/store.ts";
 import { cellState, cellLabels } from "./cells.ts";
@@ -7,7 +8,7 @@ import styles from "./raft.module.css";
 import { describeLog } from "./describe.ts";
 
 /** The width of a column, as in the style sheet. */
-export const cellEm = 2;
+export const cellEm = { plain: 2, withValue: 2.7 };
 const hues = 6;
 
 type Columns = readonly (number | null)[];
@@ -31,9 +32,10 @@ export function LogCells(props: {
   readonly leader: RaftMember | null;
   readonly columns: Columns;
   readonly marks: readonly number[];
+  readonly hasValues: boolean;
 }) {
   const { member, leader, columns } = props;
-  const selected = useLab(selectedId);
+  const [selected, eventLog] = [useLab(selectedId), useLab((state) => state.eventLog)];
   const cell = (index: number | null, place: number) => {
     const state = index === null ? null : cellState(member, leader, index);
     if (index === null || state === null) return <span key={`gap ${place}`} />;
@@ -53,6 +55,7 @@ export function LogCells(props: {
           {term}
         </span>
       );
+    const write = props.hasValues ? writeOfEntry(eventLog, eventLog.event(entry.event), index) : undefined;
     return (
       <Toolbar.Button
         key={index}
@@ -63,6 +66,7 @@ export function LogCells(props: {
         onClick={() => showEvent(entry.event, entry.at)}
       >
         {term}
+        {write && <span className={styles["value"]}>{write.value ?? write.op}</span>}
       </Toolbar.Button>
     );
   };

@@ -24,6 +24,8 @@ export interface Shown {
   readonly hasControls: boolean;
   /** True when no timer runs out unless the user says so. Each row then has a button for that. */
   readonly offersElections: boolean;
+  /** True in a demonstration: each cell has its value below its term. */
+  readonly hasValues: boolean;
 }
 
 export function MemberTable(props: Shown) {
@@ -33,11 +35,15 @@ export function MemberTable(props: Shown) {
   const [head, size] = useSize<HTMLTableCellElement>();
   const columns = columnsOf(
     members,
-    size === null ? 0 : Math.floor(size.width / (size.em * cellEm)),
+    size === null ? 0 : Math.floor(size.width / (size.em * cellEm[props.hasValues ? "withValue" : "plain"])),
     props.marked.map(({ index }) => index),
   );
   return (
-    <table className={styles["table"]} data-timers={props.model.raft.isManual !== true}>
+    <table
+      className={styles["table"]}
+      data-timers={props.model.raft.isManual !== true}
+      data-values={props.hasValues}
+    >
       <thead>
         <tr>
           <th scope="col" className={styles["node"]}>
@@ -128,6 +134,7 @@ function Member(
           member={member}
           leader={group.leader}
           columns={columns}
+          hasValues={props.hasValues}
           marks={marksIn(member, props.marked)}
         />
       </td>

@@ -10,6 +10,7 @@ import { markedEntries } from "../../../../shared/kinds/store/trace/raft/marked.
 import { perform } from "../../../actions/act.ts";
 import { isByHand } from "../../../actions/waiting.ts";
 import { groupActions, memberActions } from "./actions.ts";
+import { showsDemonstration } from "../../../base/demonstration.ts";
 import { mayWrite, useRefusal } from "../../../base/joined.ts";
 import { labStore, useLab } from "../../../base/store.ts";
 import { Button } from "../../../base/ui/button.tsx";
@@ -29,6 +30,7 @@ export function RaftPanel({ isLarge = false }: { readonly isLarge?: boolean }) {
   const isNow = useLab(({ mode, cursor }) => mode.kind === "live" && cursor === null);
   const isLive = useLab(({ mode }) => mode.kind === "live");
   const isHeld = useLab(isByHand);
+  const hasValues = useLab(showsDemonstration);
   const subject = useSubject();
   const marked = useAtCursor(
     ({ eventLog, cursor }) => markedEntries(eventLog, subject, cursor),
@@ -56,6 +58,7 @@ export function RaftPanel({ isLarge = false }: { readonly isLarge?: boolean }) {
           group={group}
           marked={group.number === own ? marked : []}
           isNow={isNow}
+          hasValues={hasValues}
           hasControls={isNow && isLarge}
           offersElections={isHeld || (isLive && model.raft.isManual === true)}
         />

@@ -1,4 +1,5 @@
 /** What a story shows of Raft: the values of a strong key, and the roles of the nodes. */
+import { isByHandAt } from "../../../trace/hand.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import { listOf } from "../../../trace/event-list.ts";
@@ -38,8 +39,8 @@ export function strongValues(
 ): Values {
   const versions = knownStrongVersions(eventLog, key, until);
   const written = new Map<RequestId, Value>();
-  const coloured =
-    newFrom === null ? versions.slice(-1) : versions.filter(({ event }) => timeOrder(newFrom, event) < 0);
+  const latest = isByHandAt(eventLog, until) ? versions : versions.slice(-1);
+  const coloured = newFrom === null ? latest : versions.filter(({ event }) => timeOrder(newFrom, event) < 0);
   const toneOf = tonesInTurn(coloured.map(({ request }) => request));
   for (const version of versions) {
     const tone = toneOf(version.request);

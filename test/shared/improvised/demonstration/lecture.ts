@@ -6,7 +6,12 @@ import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 
 export interface Lecture {
-  readonly steps: readonly { readonly title: RegExp; readonly waiting: readonly WaitingMessage[] }[];
+  readonly steps: readonly {
+    readonly title: RegExp;
+    readonly waiting: readonly WaitingMessage[];
+    /** How many events were recorded by its end. */
+    readonly size: number;
+  }[];
   readonly events: readonly RecordedEvent[];
 }
 
@@ -29,7 +34,7 @@ export async function lecture(seed: number, length = 20): Promise<Lecture> {
     if (name.startsWith("data.")) void Promise.allSettled([lab.send(name, params)]);
     else await lab.call(name, params);
     await lab.pass(300);
-    steps.push({ title: new RegExp(`^${title}$`), waiting: waiting() });
+    steps.push({ title: new RegExp(`^${title}$`), waiting: waiting(), size: lab.recorded().length });
   }
   let [writes, isCut] = [0, false];
   const moves = {

@@ -25,6 +25,17 @@ function writeOf(event: RecordedEvent): Pick<LoggedWrite, "op" | "value"> | null
   return { op, value: text(fieldOf(event, "value")) ?? fieldOf(event, "digest") ?? null };
 }
 
+/** What the entry at this index writes. `appended`: the event that has put it into a log. */
+export function writeOfEntry(
+  eventLog: EventLog,
+  appended: RecordedEvent | undefined,
+  index: number,
+): Pick<LoggedWrite, "op" | "value"> | undefined {
+  const { index: first = 0, entries = [] } = detailOf(appended, "raft-append");
+  const request = entries[index - first]?.request as RequestId | undefined;
+  return request && eventsOfRequest(eventLog, request).flatMap((event) => writeOf(event) ?? [])[0];
+}
+
 /** The entries that write the key, in any log up to a moment. */
 export function entriesOfKey(eventLog: EventLog, key: Key, at: TimeMs | null): KeyEntries {
   const found = new Map<string, LoggedWrite>();
