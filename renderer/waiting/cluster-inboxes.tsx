@@ -36,7 +36,7 @@ function roomIn(size: Size | null): { readonly columns: number; readonly cards: 
 const roomyMax = 4;
 
 function Holdings({ node, status, shown }: ShownNode & { readonly shown: ShownKey | undefined }) {
-  const isPast = useLab(({ cursor, step }) => cursor !== null && step === null);
+  const isPast = useLab(({ cursor, step, mode }) => mode.kind === "live" && cursor !== null && step === null);
   // A recording ends with the stop of all its nodes.
   const hasEnded = useLab(({ cursor, mode }) => cursor === null && mode.kind === "recorded");
   const isUp = status === "running" || (hasEnded && status === "stopped");

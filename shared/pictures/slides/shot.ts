@@ -54,8 +54,12 @@ export class Moments {
     const last = event.node === labLane ? event : stepOf(this.eventLog, event).at(-1)!;
     if (!this.#parts.has(last.id)) {
       // The sender's network drops a message at once, but the loss is recorded after the step that sent it.
+      // One that has waited by hand is lost only in a later step.
+      const waited = new Set(
+        this.eventLog.lab.map((act) => detailOf(act, "waiting", "hand-choice").messageId),
+      );
       const momentOf = (each: RecordedEvent): RecordedEvent =>
-        each.type === "lost" && detailOf(each, "lost").reason !== "unreachable"
+        each.type === "lost" && detailOf(each, "lost").reason !== "unreachable" && !waited.has(each.message)
           ? (this.eventLog.send(each.message!) ?? each)
           : each;
       const isIn = (each: RecordedEvent): boolean => timeOrder(momentOf(each), last) <= 0;

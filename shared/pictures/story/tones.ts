@@ -18,7 +18,7 @@ export const nodeTones = [
 export type NodeTone = (typeof nodeTones)[number];
 
 const newTones = ["value-1", "value-2", "value-3", "value-4"] as const;
-/** Only the labels of algorithms use more than four. */
+/** Only the labels of algorithms, and versions by hand, use more than four. */
 export type ValueTone = (typeof newTones)[number] | "value-5" | "value-6" | "value-old" | "danger";
 
 /** A name that ends in a number keeps its colour when other nodes come and go. Others go by their place in `lanes`. */
@@ -34,7 +34,7 @@ export function nodeTone(node: string, lanes: readonly string[]): NodeTone {
 /**
  * The colour of each version of a key, by its dot. The newest versions have a colour each, in the order of their
  * writes, and so have the versions that last-write-wins discarded for them. Replaced versions are grey, and so are
- * the earlier ones where there are more versions than colours. By hand, each version keeps its colour, as on a slide.
+ * the earlier ones where there are more versions than colours. By hand, each version keeps its colour.
  */
 export function valueTones({
   writes,
@@ -43,7 +43,7 @@ export function valueTones({
   copies,
   isByHand,
 }: KeyCopies): (dot: string) => ValueTone {
-  if (isByHand) return tonesInTurn([...writes.keys()]);
+  if (isByHand) return tonesByHand([...writes.keys()]);
   const discarded = losses.filter(({ by }) => newest.includes(by)).map(({ dot }) => dot);
   // The write that replaced all others may have been lost with its disk.
   const lost = newest.length === 0 ? [...writes.values()].slice(-1).filter(({ op }) => op === "put") : [];
@@ -62,6 +62,8 @@ export function valueTones({
 
 /** These versions get the colours one after the other, and all others are old. */
 export const tonesInTurn =
-  (ids: readonly string[]) =>
+  (ids: readonly string[], colours = 4) =>
   (id: string): ValueTone =>
-    ids.includes(id) ? (`value-${(ids.indexOf(id) % 4) + 1}` as ValueTone) : "value-old";
+    ids.includes(id) ? (`value-${(ids.indexOf(id) % colours) + 1}` as ValueTone) : "value-old";
+
+export const tonesByHand = (ids: readonly string[]): ((id: string) => ValueTone) => tonesInTurn(ids, 6);

@@ -7,8 +7,8 @@ import { cellState, cellLabels } from "./cells.ts";
 import styles from "./raft.module.css";
 import { describeLog } from "./describe.ts";
 
-/** The width of a column, as in the style sheet. */
-export const cellEm = { plain: 2, withValue: 2.7 };
+/** The least width of a column, as in the style sheet. */
+export const cellEm = 2;
 const hues = 6;
 
 type Columns = readonly (number | null)[];

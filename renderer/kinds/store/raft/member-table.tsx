@@ -35,7 +35,7 @@ export function MemberTable(props: Shown) {
   const [head, size] = useSize<HTMLTableCellElement>();
   const columns = columnsOf(
     members,
-    size === null ? 0 : Math.floor(size.width / (size.em * cellEm[props.hasValues ? "withValue" : "plain"])),
+    size === null ? 0 : Math.floor(size.width / (size.em * cellEm)),
     props.marked.map(({ index }) => index),
   );
   return (

@@ -15,7 +15,7 @@ import { changesRole, type RoleSpan, roleSpans } from "../trace/raft/role-spans.
 import { knownStrongVersions, versionAt } from "../trace/raft/versions.ts";
 import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "../../../trace/search/subjects.ts";
 import { shortenerOf, valueLabel } from "../../../pictures/story/labels.ts";
-import { tonesInTurn } from "../../../pictures/story/tones.ts";
+import { tonesByHand, tonesInTurn } from "../../../pictures/story/tones.ts";
 import type { RoleBand, Value } from "../../../pictures/story/types.ts";
 import type { Change, Values } from "../../../pictures/story/values.ts";
 
@@ -39,9 +39,12 @@ export function strongValues(
 ): Values {
   const versions = knownStrongVersions(eventLog, key, until);
   const written = new Map<RequestId, Value>();
-  const latest = isByHandAt(eventLog, until) ? versions : versions.slice(-1);
-  const coloured = newFrom === null ? latest : versions.filter(({ event }) => timeOrder(newFrom, event) < 0);
-  const toneOf = tonesInTurn(coloured.map(({ request }) => request));
+  const coloured =
+    newFrom === null ? versions.slice(-1) : versions.filter(({ event }) => timeOrder(newFrom, event) < 0);
+  const toneOf =
+    newFrom === null && isByHandAt(eventLog, until)
+      ? tonesByHand(versions.map(({ request }) => request))
+      : tonesInTurn(coloured.map(({ request }) => request));
   for (const version of versions) {
     const tone = toneOf(version.request);
     const label = version.value === null ? "deleted" : valueLabel(version.value, shortenerOf(eventLog));
