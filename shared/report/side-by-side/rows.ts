@@ -1,7 +1,7 @@
 /** One row of a table of runs side by side: a figure's range over the seeds of each column, in words and as a bar. */
-import { withCommas } from "../../text/phrases.ts";
+import { counted, withCommas } from "../../text/phrases.ts";
 import type { Figures, RequestCount } from "../../trace/impact/figures.ts";
-import { describeMs, describeShare } from "../../trace/impact/table.ts";
+import { describeMs, describePercent, percentFrom } from "../../trace/impact/table.ts";
 
 export interface Cell {
   /** "38 %", or "36 to 41 %" if the seeds differ. */
@@ -27,8 +27,8 @@ interface Reading {
 
 export const noFigure = "–";
 
-/** A unit that both ends share stands once: "12 to 14 ms", "2 to 4 of 12". */
-function describeRange(low: string, high: string): string {
+/** A unit that both ends share stands once: "12 to 14 ms". */
+export function describeRange(low: string, high: string): string {
   if (low === high) return low;
   const unit = /^\D*[\d.,]+( .+)$/.exec(high)?.[1];
   return `${unit !== undefined && low.endsWith(unit) ? low.slice(0, -unit.length) : low} to ${high}`;
@@ -56,11 +56,22 @@ function rowOf(
   return { label, tone: isSame ? "same" : tone, cells };
 }
 
-export const shareRow = (label: string, samples: Samples, countOf: (each: Figures) => RequestCount): Row =>
-  rowOf({ label, tone: "failure", full: 1 }, samples, (each) => {
-    const count = countOf(each);
-    return count.requests === 0 ? null : { value: count.failed / count.requests, text: describeShare(count) };
-  });
+/** Always in percent, so that a column has one unit. A share of few requests has their number in its label. */
+export function shareRow(label: string, samples: Samples, countOf: (each: Figures) => RequestCount): Row {
+  const totals = samples.flat().flatMap((each) => countOf(each).requests || []);
+  const [fewest, most] = [Math.min(...totals), Math.max(...totals)];
+  const base = `${fewest === most ? "" : `${fewest} to `}${counted(most, "request")}`;
+  return rowOf(
+    { label: fewest < percentFrom ? `${label}, of ${base}` : label, tone: "failure", full: 1 },
+    samples,
+    (each) => {
+      const count = countOf(each);
+      return count.requests === 0
+        ? null
+        : { value: count.failed / count.requests, text: describePercent(count) };
+    },
+  );
+}
 
 export const countRow = (
   label: string,

@@ -3,8 +3,9 @@
  * exported page print the same table. A column has one run for each seed. Columns may have different faults.
  */
 import { counted, ordinal } from "../../text/phrases.ts";
+import { duration } from "../../text/time.ts";
 import { anomalyLabels, caveats, describeUnseen } from "../../trace/impact/table.ts";
-import { countRow, noFigure, type Row, type Samples, shareRow, timeRow } from "./rows.ts";
+import { countRow, describeRange, noFigure, type Row, type Samples, shareRow, timeRow } from "./rows.ts";
 import type { RunFigures } from "../../trace/outline/run-figures.ts";
 import { countAt, groupLabel, groupsOf, type NodeGroup } from "../../trace/impact/groups.ts";
 
@@ -72,12 +73,22 @@ function faultsOf(columns: readonly Column[]): MatchedFault[] {
   }));
 }
 
+/** "for 4.5 s", over all runs that have the fault. */
+function describeLength(found: readonly FaultFigures[]): string {
+  const lengths = found.flatMap(({ durationMs }) => durationMs ?? []);
+  if (lengths.length === 0) return "until the end";
+  // Seeds differ by milliseconds.
+  const rounded = (ms: number): string => duration(ms < 1_000 ? Math.round(ms) : Math.round(ms / 100) * 100);
+  const range = describeRange(rounded(Math.min(...lengths)), rounded(Math.max(...lengths)));
+  return `for ${range}${lengths.length < found.length ? ", or until the end" : ""}`;
+}
+
 function describeFault({ found }: MatchedFault): string {
   const { title, turn } = found[0]!;
   const others = [...new Set(found.flatMap(({ alongside }) => alongside))].map((each) => `“${each}”`);
   const named = others.length > namedMax ? counted(others.length, "other fault") : others.join(", ");
   const which = turn === 1 ? "" : `the ${ordinal(turn)} `;
-  return `During ${which}“${title}”${others.length === 0 ? "" : `, which overlaps with ${named}`}`;
+  return `During ${which}“${title}” (${describeLength(found)})${others.length === 0 ? "" : `, which overlaps with ${named}`}`;
 }
 
 function faultSection(fault: MatchedFault, whole: Samples): Section {
@@ -91,9 +102,10 @@ function faultSection(fault: MatchedFault, whole: Samples): Section {
   );
   const nameOf = (group: NodeGroup) =>
     groupLabel(group, isAside(group) && groups.length > 1 ? "the others" : undefined);
-  const failures = samples.flat().some(({ failed }) => failed > 0)
-    ? groups.map((group) => shareRow(`failed at ${nameOf(group)}`, samples, (each) => countAt(each, group)))
-    : [shareRow("failed", samples, (each) => each)];
+  const parts =
+    groups.length > 1 && samples.flat().some(({ failed }) => failed > 0)
+      ? groups.map((group) => shareRow(`failed at ${nameOf(group)}`, samples, (each) => countAt(each, group)))
+      : [];
   const slowed = kinds.filter((kind) => {
     const medians = (of: Samples) => of.flat().flatMap((each) => each[kind]?.medianMs ?? []);
     const fastest = Math.min(...medians(samples), ...medians(whole));
@@ -101,7 +113,11 @@ function faultSection(fault: MatchedFault, whole: Samples): Section {
   });
   return {
     title: describeFault(fault),
-    rows: [...failures, ...slowed.map((kind) => medianRow(kind, samples))],
+    rows: [
+      shareRow("failed in total", samples, (each) => each),
+      ...parts,
+      ...slowed.map((kind) => medianRow(kind, samples)),
+    ],
   };
 }
 

@@ -10,7 +10,7 @@ import type { FaultImpact } from "./phases.ts";
 import { countAt, groupLabel, groupsOf, type NodeGroup } from "./groups.ts";
 
 /** Of fewer requests, a share is given as two counts. */
-const percentFrom = 20;
+export const percentFrom = 20;
 const namedMax = 4;
 
 interface TableRow {
@@ -31,6 +31,10 @@ const none = "–";
 
 export function describeShare({ requests, failed }: Omit<RequestCount, "unknown">): string {
   if (requests < percentFrom) return requests === 0 ? none : `${failed} of ${requests}`;
+  return describePercent({ requests, failed });
+}
+
+export function describePercent({ requests, failed }: Omit<RequestCount, "unknown">): string {
   const rounded = Math.round((100 * failed) / requests);
   if (rounded === 0 && failed > 0) return "< 1 %";
   return rounded === 100 && failed < requests ? "> 99 %" : `${rounded} %`;

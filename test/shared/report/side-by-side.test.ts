@@ -59,7 +59,8 @@ describe("the table of an experiment", () => {
     const table = tableOf(seeds(40, 9, 20), seeds(80, 80, 80));
     expect(table.headline).toBe("The same 200 requests and the same faults, under 2 settings");
     expect(textOf(table)).toContain(`W 1 (yours) | W 2
-During “B killed”
+During “B killed” (until the end)
+  failed in total | 5 to 20 % | 40 %
   failed at B | 9 to 40 % | 80 %
   failed at the others | 0 % | 0 %
 In all
@@ -74,6 +75,10 @@ In all
   it("draws a share against 100 %, and a count against the highest of its row", () => {
     const [fault, whole] = tableOf(seeds(40, 20), seeds(80, 80)).sections;
     expect(fault!.rows).toMatchObject([
+      {
+        label: "failed in total",
+        cells: [{ bar: { low: 0.1, high: 0.2 } }, { bar: { low: 0.4, high: 0.4 } }],
+      },
       { tone: "failure", cells: [{ bar: { low: 0.2, high: 0.4 } }, { bar: { low: 0.8, high: 0.8 } }] },
       { tone: "same", cells: [{ bar: null }, { bar: null }] },
     ]);
@@ -89,13 +94,23 @@ In all
     expect(
       table.sections
         .slice(0, -1)
-        .map(({ title, rows }) => [title, ...rows[0]!.cells.map(({ text }) => text)]),
+        .map(({ title, rows }) => [title, ...rows[1]!.cells.map(({ text }) => text)]),
     ).toEqual([
-      ["During “kill”", "1 %", "4 %"],
-      ["During “cut”", "–", "3 %"],
-      ["During the 2nd “kill”", "2 %", "–"],
+      ["During “kill” (until the end)", "1 %", "4 %"],
+      ["During “cut” (until the end)", "–", "3 %"],
+      ["During the 2nd “kill” (until the end)", "2 %", "–"],
     ]);
     expect(textOf(table)).toContain("a fault that it did not have");
+  });
+
+  it("gives the length of a fault over all runs", () => {
+    const lasting = (durationMs: number | null): RunFigures => {
+      const plain = run(["cut", 1]);
+      return { ...plain, intervals: [{ ...plain.intervals[0]!, durationMs }] };
+    };
+    const titleOf = (...lengths: (number | null)[]) => tableOf(lengths.map(lasting)).sections[0]!.title;
+    expect(titleOf(4_498, 4_503)).toBe("During “cut” (for 4.5 s)");
+    expect(titleOf(4_500, 6_000, null)).toBe("During “cut” (for 4.5 to 6 s, or until the end)");
   });
 
   it("says when only some seeds had a fault", () => {
@@ -106,13 +121,13 @@ In all
 
   it("has the median during a fault that only slows requests", () => {
     expect(textOf(tableOf([run(["slow", 0, 35])], [run(["slow", 0, 842])]))).toContain(
-      "failed | 0 % | 0 %\n  ok writes, median | 35 ms | 842 ms\nIn all",
+      "failed in total | 0 % | 0 %\n  ok writes, median | 35 ms | 842 ms\nIn all",
     );
   });
 
   it("lists the worst of very many faults, and says so", () => {
     const table = tableOf([run(...Array.from({ length: 30 }, (_, index) => [`f${index}`, index] as const))]);
-    expect(table.sections[0]!.title).toBe("During “f18”");
+    expect(table.sections[0]!.title).toBe("During “f18” (until the end)");
     expect(textOf(table)).toContain("Of 30 faults, the 12");
   });
 });

@@ -132,9 +132,10 @@ export function* planScenario(
   const all = [...notes.union(new Set(earlierNotes))];
   const more = all.length - notesMax;
   const leftOut = more > 1 ? [...all.slice(0, notesMax), `There are ${more} more such notes.`] : all;
+  const scenario = { ...bare, steps: fixed.steps, planned: { ...planned, operations } };
   return {
-    plan: { name, requests, conditions: conditionsOf(bare, clusterDefaults.requestTimeout), leftOut },
-    scenario: { ...bare, steps: fixed.steps, planned: { ...planned, operations } },
+    plan: { name, requests, conditions: conditionsOf(scenario, clusterDefaults.requestTimeout), leftOut },
+    scenario,
   };
 }
 
@@ -156,8 +157,17 @@ const bareStep = ({ at, after, when, within, repeat, background, do: actions }: 
   do: actions.map((action) => (action.name === "pace" ? { name: "pace", value: "real" } : action)),
 });
 
+/** "8.1 requests a second for 53 s": the average from the first request to the last. None for a single burst. */
+function describeRate(planned: Scenario["planned"]): string[] {
+  const times = (planned?.operations ?? []).flatMap((each) => (isRequest(each.do) ? each.at : []));
+  const seconds = (Math.max(...times) - Math.min(...times)) / 1_000;
+  if (seconds < 1) return [];
+  const rate = Number(((times.length - 1) / seconds).toPrecision(2));
+  return [`${counted(rate, "request")} a second for ${duration(Math.round(seconds) * 1_000)}`];
+}
+
 /** It leaves out the settings that the original's label has. */
-function conditionsOf({ cluster, network = {} }: Scenario, usualTimeoutMs: number): string[] {
+function conditionsOf({ cluster, network = {}, planned }: Scenario, usualTimeoutMs: number): string[] {
   const { nodes, preset, virtualNodes, requestTimeout, storage = {} } = cluster;
   const { sloppy: _, ...replication } = cluster.replication ?? {};
   if (replication.consistency === "strong") delete replication.consistency;
@@ -165,6 +175,7 @@ function conditionsOf({ cluster, network = {} }: Scenario, usualTimeoutMs: numbe
   const setup = { nodes, preset, virtualNodes, replication, storage };
   return [
     `${counted(nodes.length, "node")}, N ${quorumOf(cluster).n}`,
+    ...describeRate(planned),
     `links with ${describeLink(links as Detail)}`,
     ...(requestTimeout === usualTimeoutMs ? [] : [`request timeout ${duration(requestTimeout)}`]),
     ...describePlanned(setup as Detail, false, 0),

@@ -155,8 +155,9 @@ it("never lists a dead node among the running ones, also if the load avoids it",
   expect([...parts, ...compared().sections[0]!.rows].map(({ label }) => label)).toEqual([
     "at B (while running)",
     "at C (running)",
-    "failed at B (while running)",
-    "failed at the others (running)",
+    "failed in total, of 2 requests",
+    "failed at B (while running), of 1 request",
+    "failed at the others (running), of 1 request",
   ]);
 });
 
@@ -195,9 +196,10 @@ it("never counts a second dead node among the others", () => {
     "at A, B (down): 2 of 2",
     "at B (while running): 0 of 1",
     "at C (running): 0 of 1",
-    "failed at A, B (down): 2 of 2",
-    "failed at B (while running): 0 of 1",
-    "failed at the others (running): 0 of 1",
+    "failed in total, of 4 requests: 50 %",
+    "failed at A, B (down), of 2 requests: 100 %",
+    "failed at B (while running), of 1 request: 0 %",
+    "failed at the others (running), of 1 request: 0 %",
   ]);
 });
 

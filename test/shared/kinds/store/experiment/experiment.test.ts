@@ -172,7 +172,10 @@ describe("a session", () => {
     const { plan, scenario } = planOfLab(lab);
     expect(scenario.cluster.requestTimeout).toBe(2_000);
     expect(callsOf(scenario).map(({ outcome }) => outcome)).toEqual(["ok"]);
-    expect(plan.conditions.join()).not.toContain("timeout");
+    expect(plan.conditions.join()).not.toMatch(/timeout|a second/);
+    expect(planOf("load: { rate: 20, for: 10s }", "nodes: 3").plan.conditions).toContainEqual(
+      expect.stringMatching(/^(1[7-9]|2[0-3]) requests a second for 10 s$/),
+    );
     expect(planOf(light, "nodes: 3, requestTimeout: 2s").plan.conditions).toContain("request timeout 2 s");
   });
 
