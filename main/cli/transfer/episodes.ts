@@ -44,7 +44,7 @@ export function idsOf(episodes: Episodes, numbers: readonly string[]): string[] 
   return numbers.map((number) => ids.get(number)!);
 }
 
-export function outlineText(episodes: Episodes, isUnfolded: boolean, ids = episodes.defaultIds): string {
+export function outlineText(episodes: Episodes, isUnfolded: boolean, ids = episodes.pdfIds): string {
   const entries = entriesOf(episodes, isUnfolded);
   const lines = entries.map(
     ({ number, id, time, title }) =>

@@ -9,6 +9,7 @@ import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { detailOf, isLab } from "../../events/typed.ts";
 import { describeDiskFaults } from "../../faults/describe-disk.ts";
 import { harmsDisk } from "../../trace/keys/holdings.ts";
+import { isDemonstration } from "../../trace/demonstration/steps.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { subjectOfEvent } from "../../trace/clients/latest-request.ts";
 import { outlineOf } from "../../trace/outline/outline.ts";
@@ -17,7 +18,7 @@ import type { Outline, OutlineRow, RowKind } from "../../trace/outline/types.ts"
 import { justBefore, noSubject } from "../../trace/search/subject.ts";
 import { sentenceOf } from "../../trace/words/sentences.ts";
 import { Inquiry } from "../explanation.ts";
-import { describeRow, type Group, groupsOf, isUsersNote, withInnerRows } from "./groups.ts";
+import { describeRow, type Group, groupsOf, isUnreceived, isUsersNote, withInnerRows } from "./groups.ts";
 
 export interface Episode extends Group {
   /** That of its row, if it has only one. It stays the same while the session grows. */
@@ -55,8 +56,10 @@ export class Episodes {
   readonly outline: Outline;
   /** In the order of time, without most rows that are folded into others. */
   readonly all: readonly Episode[];
-  /** What is exported unless the user chooses. */
+  /** What is exported unless the user chooses. The numbers of slides and of files in a folder rest on it. */
   readonly defaultIds: readonly string[];
+  /** The same for the pages of a PDF. It lacks empty diagrams, and what the steps of a demonstration show anyway. */
+  readonly pdfIds: readonly string[];
   readonly #notes: readonly Note[];
 
   constructor(inquiry: Inquiry, notes: readonly Note[], outline: Outline) {
@@ -69,8 +72,16 @@ export class Episodes {
     const ofRows = this.#ofRows(rows).sort((a, b) => a.at - b.at);
     const ofNotes = this.#notes.map((note) => noteEpisode(inquiry.eventLog, note, rows));
     this.all = [...ofRows, ...ofNotes].sort((a, b) => a.at - b.at);
-    const defaults = defaultsOf(inquiry.eventLog, ofRows, ofNotes, new Set(rows));
-    this.defaultIds = [summaryId, ...this.all.filter((each) => defaults.includes(each)).map(({ id }) => id)];
+    const idsAmong = (offered: readonly Episode[]): string[] => {
+      const defaults = defaultsOf(inquiry.eventLog, offered, ofNotes, new Set(rows));
+      return [summaryId, ...this.all.filter((each) => defaults.includes(each)).map(({ id }) => id)];
+    };
+    this.defaultIds = idsAmong(ofRows);
+    this.pdfIds = idsAmong(
+      isDemonstration(outline)
+        ? []
+        : ofRows.filter(({ example }) => !isUnreceived(inquiry.eventLog, example)),
+    );
   }
 
   /** In the order of time. Throws LabError for an id that the session does not have. */

@@ -4,6 +4,7 @@ import type { EventLog } from "../../trace/event-log.ts";
 import { failureOf } from "../../trace/imported/imported.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
 import { isReply } from "../../trace/clients/requests.ts";
+import { labLane } from "../../events/event.ts";
 import { fieldOf } from "../../events/typed.ts";
 import { writtenText } from "../../trace/imported/written.ts";
 import { explainRow } from "../causes/rows.ts";
@@ -30,6 +31,10 @@ export const withInnerRows = (rows: readonly OutlineRow[]): OutlineRow[] =>
 /** The lab adds notes too, such as that it has lost a connection. */
 export const isUsersNote = (eventLog: EventLog, { kind, events }: OutlineRow): boolean =>
   kind === "note" && eventLog.event(events[0]!)?.name === "note";
+
+/** A failed request that no node has recorded, because its node was down. Its diagram has no message. */
+export const isUnreceived = (eventLog: EventLog, { status, events }: OutlineRow): boolean =>
+  status === "failed" && events.every((id) => eventLog.event(id)?.node === labLane);
 
 export function describeRow({ title, outcome, kind, status }: OutlineRow): string {
   if (outcome === undefined) return title;
@@ -64,7 +69,7 @@ function causeOf(inquiry: Inquiry, row: OutlineRow, faults: readonly OutlineRow[
   return { id: words, words };
 }
 
-/** The example has the commonest outcome, and was sent by hand if any was. */
+/** The example has the commonest outcome. It was received by a node if any was, and sent by hand if any of those was. */
 function failureGroups(inquiry: Inquiry, top: readonly OutlineRow[]): Group[] {
   const all = withInnerRows(top);
   const faults = all.filter(({ kind }) => kind === "fault");
@@ -77,11 +82,13 @@ function failureGroups(inquiry: Inquiry, top: readonly OutlineRow[]): Group[] {
   );
   return groupsBy(failures, ({ cause }) => cause.id).map((same) => {
     const rows = same.map(({ row }) => row);
-    const byHand = rows.filter((row) => top.includes(row));
+    const received = rows.filter((row) => !isUnreceived(inquiry.eventLog, row));
+    const drawable = received.length > 0 ? received : rows;
+    const byHand = drawable.filter((row) => top.includes(row));
     return {
       title: `${isListed ? "" : "At least "}${withCommas(rows.length)} requests failed: ${same[0]!.cause.words}`,
       rows,
-      example: byOutcome(byHand.length > 0 ? byHand : rows)[0]![0]!,
+      example: byOutcome(byHand.length > 0 ? byHand : drawable)[0]![0]!,
     };
   });
 }

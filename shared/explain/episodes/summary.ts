@@ -97,7 +97,7 @@ export interface StepAct extends Act {
   readonly number: number | undefined;
 }
 
-/** The steps of a demonstration, and between them what the cluster did by itself. */
+/** The steps of a demonstration, and between them what the cluster did by itself. Faults and pauses lack their lengths. */
 export function stepActsOf(eventLog: EventLog, outline: Outline): StepAct[] {
   const numbers = new Map(stepsOf(outline).map(({ row, number }) => [row, number]));
   const isOther = (row: OutlineRow) =>
@@ -105,7 +105,12 @@ export function stepActsOf(eventLog: EventLog, outline: Outline): StepAct[] {
   return withInnerRows(outline.rows)
     .filter((row) => numbers.has(row) || (isOther(row) && outline.rows.includes(row)))
     .sort((a, b) => a.at - b.at)
-    .map((row) => ({ at: row.at, text: describeAct(row), kind: row.kind, number: numbers.get(row) }));
+    .map((row) => ({
+      at: row.at,
+      text: row.kind === "fault" || row.kind === "hand" ? row.title : describeAct(row),
+      kind: row.kind,
+      number: numbers.get(row),
+    }));
 }
 
 /** If there are more than `most`, the longest runs of successful requests become one line each. */

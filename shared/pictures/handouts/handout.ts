@@ -74,7 +74,9 @@ export function episodesHandoutOf(
   wish: EpisodesHandoutWish,
   press: Press,
 ): Promise<Handout> {
-  const { ids = session.episodes.defaultIds, slides, format } = wish;
+  const { slides, format } = wish;
+  const isPdf = format === "pdf" && slides === undefined;
+  const { ids = isPdf ? session.episodes.pdfIds : session.episodes.defaultIds } = wish;
   const choice = { ...session, ids };
   const assertRoomFor = (count: number): void => {
     if (count > 1 && ["svg", "png"].includes(format) && wish.takesSeveral !== true)
@@ -90,6 +92,7 @@ export function episodesHandoutOf(
     choice,
     typesetter.measure,
     wish.widthCm ?? (format === "tikz" ? texPage.widthCm : undefined),
+    !isPdf,
   );
   assertRoomFor(pages.length);
   return filesOf({ title: session.title, sheets: pages.map(({ draw }) => draw()) }, wish, press, typesetter);

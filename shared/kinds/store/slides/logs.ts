@@ -38,11 +38,11 @@ export function logsOf(options: LogsOptions, shot: Shot): Figure {
     needsWholeSlide: table.columns.length > 3 || remarks.length > 0,
     description: spoken(sentences),
     draw: (canvas, selected) =>
-      draw({ cast, roles, table, remarks, isFinal: shot.other !== undefined }, canvas, selected),
+      drawLogs({ cast, roles, table, remarks, isFinal: shot.other !== undefined }, canvas, selected),
   };
 }
 
-function draw(logs: Logs, canvas: Canvas, selected: number | null): Drawn {
+export function drawLogs(logs: Logs, canvas: Canvas, selected: number | null): Drawn {
   const { cast, table, remarks } = logs;
   if (cast.length === 0) return { layers: [], missing: [noGroup] };
   const builder = new RaftBuilder(canvas);

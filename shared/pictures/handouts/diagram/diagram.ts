@@ -14,6 +14,7 @@ import { type Measure, moved, type Shape } from "../../drawing/shapes.ts";
 import type { Mark, Story } from "../../story/types.ts";
 import { truncated } from "../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
+import { conditionRemarks, conditionsIn } from "../../../trace/conditions.ts";
 import { describeStepDecision } from "../../../trace/decisions/choice.ts";
 import { stepsOf } from "../../../trace/demonstration/steps.ts";
 import { outlineOf } from "../../../trace/outline/outline.ts";
@@ -50,6 +51,8 @@ export interface DiagramWish {
   readonly heightMax?: number;
   /** True if a short diagram is stretched to the width, and not cropped. */
   readonly fillsWidth?: boolean;
+  /** True for a handout of a demonstration, which has neither times nor conditions. */
+  readonly isUntimed?: boolean;
   /** The diagram ends before it has more marks than these. */
   readonly stepsMax?: number;
   /** Words for some marks, in their order. They stand under the rows, like captions. */
@@ -114,13 +117,13 @@ function storyDiagramOf(source: DiagramSource, wish: DiagramWish, measure: Measu
   const lanes = story.order.map((node) => ({ name: story.nameOf(node), nodes: [node] }));
   const book: Book = {
     eventLog,
-    partStory,
+    partStory: wish.isUntimed === true ? withoutConditions(eventLog, partStory) : partStory,
     story,
     storyOfStrip: stripStories(eventLog, partStory, forPaper),
     paper: paperOf(story, lanes, Math.floor((wish.widthCm ?? diagramWidthsCm.usual) * pixelsPerCm), measure),
     notes: notes.filter(({ at }) => partStory.from <= at && at <= partStory.to),
     captions: placedCaptions(captionsIn(source, partStory, wish), story.columns),
-    timeText: timeTextOf(eventLog, story),
+    timeText: wish.isUntimed === true ? null : timeTextOf(eventLog, story),
     fillsWidth: wish.fillsWidth,
   };
   const pages = pagesOf(book, wish.heightMax ?? usualHeight);
@@ -135,6 +138,11 @@ function storyDiagramOf(source: DiagramSource, wish: DiagramWish, measure: Measu
       ...missingSentences(pages.flat()),
     ],
   };
+}
+
+function withoutConditions(eventLog: EventLog, partStory: PartStory): PartStory {
+  const remarks = conditionRemarks(conditionsIn(eventLog, partStory));
+  return { ...partStory, leftOut: partStory.leftOut.filter((sentence) => !remarks.includes(sentence)) };
 }
 
 function partStoryOf(source: DiagramSource, { stepsMax = Infinity }: DiagramWish): PartStory {

@@ -17,7 +17,8 @@ const styles = {
 type StyleName = keyof typeof styles;
 
 const timeWidth = 84;
-const table = { labelWidth: 280, cellWidth: 120, indent: 18 };
+const roomyTable = { labelWidth: 280, cellWidth: 120, indent: 18 };
+const narrowTable = { labelWidth: 240, cellWidth: 84, indent: 18 };
 const notePadding = 12;
 
 export interface Block {
@@ -54,11 +55,13 @@ export class Column implements Block {
   }
 
   writeTable({ headline, columns, rows, notes }: ImpactTable): void {
+    const isRoomy = this.width >= roomyTable.labelWidth + columns.length * roomyTable.cellWidth;
+    const table = isRoomy ? roomyTable : narrowTable;
     this.write("finding", headline);
     const head = { label: "", isPart: false, cells: columns.map((text) => ({ text, isBad: false })) };
     for (const { label, isPart, cells } of [head, ...rows]) {
       const { font, fill, gap } = styles.quiet;
-      const lines = wrap(label, font, table.labelWidth, this.measure);
+      const lines = wrap(label, font, table.labelWidth - (isPart ? table.indent : 0), this.measure);
       const figures = cells.flatMap(({ text, isBad }, index) => {
         const style = styles[isBad ? "fault" : "item"];
         const right = table.labelWidth + (index + 1) * table.cellWidth;

@@ -1,7 +1,6 @@
 /** The slides of a session: two for its summary, one for each chosen episode, and one for each step of a demonstration. Their type is as large as fits. */
 import { accountOf } from "../../../explain/episodes/account.ts";
 import { type Episode, summaryId } from "../../../explain/episodes/episodes.ts";
-import { describeCluster } from "../../../explain/episodes/summary.ts";
 import { moved, scaled } from "../../drawing/shapes.ts";
 import { stepSlides } from "../../slides/demonstration.ts";
 import { Moments } from "../../slides/shot.ts";
@@ -11,6 +10,7 @@ import { writeIllustration } from "./illustration.ts";
 import {
   asLine,
   type Choice,
+  clusterLine,
   fittingDiagram,
   illustrationFor,
   writeAccount,
@@ -57,25 +57,25 @@ export function episodeDeck(choice: Choice): EpisodeDeck {
   const { inquiry } = episodes;
   const summary = [
     slideOf(summaryId, "What was done", (column) => {
-      column.write("body", describeCluster(inquiry.eventLog));
-      writeConditions(column, inquiry.eventLog);
+      column.write("body", clusterLine(episodes));
+      writeConditions(column, episodes);
       writeActs(column, episodes, actsMax);
     }),
     slideOf(summaryId, "What came of it", (column) => {
       writeOutcome(column, choice, (index) => `slide ${index + 3}`, { saysWhy: false, namedMax });
-      writeConditions(column, inquiry.eventLog);
+      writeConditions(column, episodes);
     }),
   ];
   const ofEpisode = (episode: Episode) =>
     slideOf(episode.id, asLine(episode.title), (column, heightMax) => {
       const account = accountOf(inquiry, episode);
       writeAccount(column, inquiry, episode, account);
-      writeConditions(column, inquiry.eventLog, episode);
+      writeConditions(column, episodes, episode);
       // A slide has room for one picture.
       const illustration = illustrationFor(inquiry, episode);
       if (illustration !== null) return writeIllustration(column, illustration);
       const hasRoom = ({ height }: Block) => column.height + diagramGap + height <= heightMax;
-      column.add(fittingDiagram({ inquiry, episode, account }, column, hasRoom, diagramSizes), diagramGap);
+      column.add(fittingDiagram({ episodes, episode, account }, column, hasRoom, diagramSizes), diagramGap);
     });
   const hasSummary = ids.includes(summaryId);
   // The steps of a demonstration come last, so that the other slides keep their numbers.

@@ -1,10 +1,82 @@
-/** The whole diagram of a demonstration, with its steps below each row. */
+/**
+ * The handout of a demonstration: a page for each step, and the whole diagram. The page of a step is made from the
+ * events up to its end, so it cannot tell what happens later.
+ */
 import type { Episodes } from "../../../explain/episodes/episodes.ts";
-import { stepsOf } from "../../../trace/demonstration/steps.ts";
-import type { Measure } from "../../drawing/shapes.ts";
+import { stepIllustrationOf } from "../../../kinds/illustrations.ts";
+import { decisionsOfStep, describeStepDecision } from "../../../trace/decisions/choice.ts";
+import { type DemonstrationStep, stepsOf } from "../../../trace/demonstration/steps.ts";
+import { EventLog } from "../../../trace/event-log.ts";
+import { outlineOf } from "../../../trace/outline/outline.ts";
+import { type Measure, scaled } from "../../drawing/shapes.ts";
+import { endOf, slideAt } from "../../slides/demonstration.ts";
+import type { Diagram } from "../../slides/diagram/diagram.ts";
+import { Moments } from "../../slides/shot.ts";
 import { diagramOf } from "../diagram/diagram.ts";
 import { pixelsPerCm } from "../diagram/sizes.ts";
-import type { Block } from "./column.ts";
+import type { Block, Column } from "./column.ts";
+import { comparedTable } from "./compared-table.ts";
+import { writeIllustration } from "./illustration.ts";
+import { asLine } from "./sections.ts";
+
+/** The type of a slide is then as large as the text of a page. */
+const zoom = 0.75;
+/** In pixels of a slide. */
+const diagramHeights = { lane: 160, rest: 260, most: 1_000 };
+const gap = 20;
+
+/** Of the steps before delivery by hand began, only the last has a page. */
+export function stepsWithPages({ inquiry: { eventLog }, outline }: Episodes): readonly DemonstrationStep[] {
+  const begun = outline.rows.find(({ kind }) => kind === "hand")?.at ?? Infinity;
+  return eventLog.isPart ? [] : stepsOf(outline).filter(({ until }) => (until ?? Infinity) >= begun);
+}
+
+export const stepTitle = ({ number, row }: DemonstrationStep): string =>
+  asLine(`Step ${number}: ${row.title}`);
+
+/** The session as if it had stopped after a step. */
+interface Stopped {
+  readonly eventLog: EventLog;
+  readonly step: DemonstrationStep;
+  readonly diagram: Diagram;
+}
+
+function stoppedAt(whole: EventLog, step: DemonstrationStep): Stopped {
+  const moments = new Moments(EventLog.of(whole.all.filter(({ at }) => at <= (step.until ?? Infinity))));
+  const end = endOf(moments, step);
+  const eventLog = moments.until(end);
+  const diagram = slideAt(new Moments(eventLog), end).panels()[0]!.figure as Diagram;
+  return { eventLog, step: stepsOf(outlineOf(eventLog)).at(-1) ?? step, diagram };
+}
+
+function drawn({ diagram }: Stopped, { width, measure }: Column): Block {
+  const { lane, rest, most } = diagramHeights;
+  const height = Math.min(most, rest + lane * diagram.nodes.length);
+  const { layers } = diagram.draw({ width: width / zoom, height, measure }, null);
+  return { shapes: layers.flat().map((shape) => scaled(shape, zoom)), height: height * zoom };
+}
+
+/** The decision of the step with the numbers that were compared, and the state after it. */
+export function writeStep(column: Column, whole: EventLog, chosen: DemonstrationStep): void {
+  const stopped = stoppedAt(whole, chosen);
+  const { eventLog, step, diagram } = stopped;
+  column.write("title", stepTitle(step));
+  const sentence = describeStepDecision(eventLog, step);
+  if (sentence !== null) column.write("body", sentence);
+  const compared = decisionsOfStep(eventLog, step).main?.compared;
+  const values = diagram.story.bands.flatMap((band) => band.values);
+  const toneOf = (dot?: string) => values.find(({ id }) => id === dot)?.tone ?? "value-old";
+  if (compared !== undefined) column.add(comparedTable(compared, column, toneOf), gap);
+  column.add(drawn(stopped, column), gap);
+  const illustration = stepIllustrationOf(eventLog);
+  if (illustration !== null) writeIllustration(column, illustration);
+}
+
+/** Whether the diagram of the last step lacks the first ones. Otherwise the whole diagram would repeat it. */
+export function outgrowsStepPage({ inquiry: { eventLog }, outline }: Episodes): boolean {
+  const { diagram } = stoppedAt(eventLog, stepsOf(outline).at(-1)!);
+  return (diagram.from?.at ?? -Infinity) > stepsOf(outline)[0]!.row.at;
+}
 
 /** One block for each page. None unless the session is a demonstration, and all its events are loaded. */
 export function wholeDiagram(
@@ -13,6 +85,11 @@ export function wholeDiagram(
   measure: Measure,
 ): readonly Block[] {
   if (eventLog.isPart || stepsOf(outline).length === 0) return [];
-  const wish = { heightMax: room.height, widthCm: room.width / pixelsPerCm, fillsWidth: true };
+  const wish = {
+    heightMax: room.height,
+    widthCm: room.width / pixelsPerCm,
+    fillsWidth: true,
+    isUntimed: true,
+  };
   return diagramOf({ eventLog, isWanted: () => true, title: "" }, wish, measure).sheets;
 }

@@ -2,24 +2,28 @@
  * The pages of a session: a summary, and one for each chosen episode. They are A4, and longer only where the words need
  * it. A page that is exported alone ends with its content, so that it fits into another document.
  *
- * The summary of a demonstration has its whole diagram: on the last pages, or below it if it is exported alone.
+ * The summary brings further pages. The fault tables of a session with a load come before it. The steps of a
+ * demonstration come last, and then its whole diagram, unless the last step shows all of it.
  */
-import { type Account, accountOf, describeMoment } from "../../../explain/episodes/account.ts";
-import { type Episode, summaryId, wholeTitle } from "../../../explain/episodes/episodes.ts";
-import { describeCluster, explainTerms } from "../../../explain/episodes/summary.ts";
-import type { EventLog } from "../../../trace/event-log.ts";
+import { type Account, accountOf } from "../../../explain/episodes/account.ts";
+import { type Episode, type Episodes, summaryId, wholeTitle } from "../../../explain/episodes/episodes.ts";
+import { describeCounts, explainTerms } from "../../../explain/episodes/summary.ts";
+import { type DemonstrationStep, isDemonstration } from "../../../trace/demonstration/steps.ts";
 import { type Measure, moved } from "../../drawing/shapes.ts";
 import { pixelsPerCm, pointsPerPixel } from "../diagram/sizes.ts";
 import { type Sheet, sheetOf } from "../sheet.ts";
 import { type Block, Column } from "./column.ts";
-import { wholeDiagram } from "./demonstration.ts";
+import { outgrowsStepPage, stepsWithPages, stepTitle, wholeDiagram, writeStep } from "./demonstration.ts";
+import { faultTables, faultTablesTitle } from "./fault-tables.ts";
 import { writeIllustration } from "./illustration.ts";
 import {
   asLine,
   type Attempt,
   type Choice,
+  clusterLine,
   fittingDiagram,
   illustrationFor,
+  momentLabel,
   writeAccount,
   writeActs,
   writeOutcome,
@@ -73,20 +77,29 @@ const summaries = [
   ...[40, 28, 16, 8, 0].map((namedMax) => ({ acts: 16, saysWhy: false, namedMax })),
 ];
 
-/** With `widthCm`, each page is a figure of that width. */
-export function pagesOf(choice: Choice, measure: Measure, widthCm?: number): Page[] {
-  const parts = [...(choice.ids.includes(summaryId) ? [null] : []), ...choice.episodes.withIds(choice.ids)];
+/**
+ * With `widthCm`, each page is a figure of that width. Figures and `arePictures` get neither fault tables nor steps,
+ * because scripts know their files by number.
+ */
+export function pagesOf(choice: Choice, measure: Measure, widthCm?: number, arePictures = false): Page[] {
+  const { episodes, ids } = choice;
+  const hasSummary = ids.includes(summaryId);
+  const parts = [...(hasSummary ? [null] : []), ...episodes.withIds(ids)];
   const width = widthCm === undefined ? a4.width : Math.floor(widthCm * pixelsPerCm);
   const margin = widthCm === undefined ? a4.margin : figureMargin;
-  const heightMin = widthCm === undefined && parts.length > 1 ? a4.height : 0;
   // A figure for another document has no page to fit into.
   const layouts = widthCm === undefined ? episodeLayouts : [];
   const newColumn = () => new Column(width - 2 * margin, measure);
-  const isAlone = parts.length === 1;
+  const isDocument = hasSummary && widthCm === undefined && !arePictures;
+  const tables = isDocument ? tablePages(choice, newColumn) : [];
+  const steps = isDocument ? stepsWithPages(episodes) : [];
+  const before = tables.length + parts.length + steps.length;
+  const isAlone = before === 1;
+  const heightMin = widthCm === undefined && !isAlone ? a4.height : 0;
   const room = { width: width - 2 * margin, height: isAlone ? Infinity : roomHeight - diagramHeadHeight };
-  const diagrams = parts[0] === null ? wholeDiagram(choice.episodes, room, measure) : [];
-  const placeOf = (index: number) =>
-    isAlone ? "" : `page ${index + 1} of ${parts.length + diagrams.length}`;
+  const hasWhole = hasSummary && (steps.length === 0 || outgrowsStepPage(episodes));
+  const diagrams = hasWhole ? wholeDiagram(episodes, room, measure) : [];
+  const placeOf = (index: number) => (isAlone ? "" : `page ${index + 1} of ${before + diagrams.length}`);
   const pageOf = (id: string, title: string, write: () => Column): Page => ({
     id,
     draw() {
@@ -98,17 +111,46 @@ export function pagesOf(choice: Choice, measure: Measure, widthCm?: number): Pag
   });
   const ofPart = (episode: Episode | null, index: number): Page =>
     pageOf(episode?.id ?? summaryId, (episode ?? choice).title, () => {
-      if (episode !== null) return episodePage(choice, episode, placeOf(index), newColumn, layouts);
-      const column = summaryPage(choice, newColumn);
+      if (episode !== null)
+        return episodePage(choice, episode, placeOf(tables.length + index), newColumn, layouts);
+      const column = summaryPage(choice, newColumn, tables.length + 2);
       return isAlone && diagrams[0] !== undefined ? withDiagram(column, diagrams[0]) : column;
+    });
+  const ofStep = (step: DemonstrationStep): Page =>
+    pageOf(summaryId, stepTitle(step), () => {
+      const column = newColumn();
+      column.write("quiet", asLine(choice.title));
+      writeStep(column, episodes.inquiry.eventLog, step);
+      return column;
     });
   const ofDiagram = (diagram: Block, index: number): Page =>
     pageOf(summaryId, wholeTitle, () => {
       const column = newColumn();
-      column.write("quiet", `${asLine(choice.title)} · ${placeOf(parts.length + index)}`);
+      column.write("quiet", `${asLine(choice.title)} · ${placeOf(before + index)}`);
       return withDiagram(column, diagram);
     });
-  return [...parts.map(ofPart), ...(isAlone ? [] : diagrams.map(ofDiagram))];
+  return [
+    ...tables.map((column) => pageOf(summaryId, faultTablesTitle, () => column)),
+    ...parts.map(ofPart),
+    ...steps.map(ofStep),
+    ...(isAlone ? [] : diagrams.map(ofDiagram)),
+  ];
+}
+
+function tablePages({ title, episodes }: Choice, newColumn: () => Column): Column[] {
+  const first = newColumn();
+  const blocks = faultTables(episodes, first.width, first.measure);
+  if (blocks.length === 0) return [];
+  first.write("quiet", `${asLine(title)} · ${clusterLine(episodes)}`);
+  writeConditions(first, episodes);
+  first.write("title", faultTablesTitle);
+  first.write("body", describeCounts(episodes.inquiry.eventLog, episodes.outline));
+  const pages = [first];
+  for (const block of blocks) {
+    if (pages.at(-1)!.height + block.height > roomHeight) pages.push(newColumn());
+    pages.at(-1)!.add(block);
+  }
+  return pages;
 }
 
 function withDiagram(column: Column, diagram: Block): Column {
@@ -119,18 +161,19 @@ function withDiagram(column: Column, diagram: Block): Column {
 
 const fitsPage = ({ height }: Block): boolean => height <= roomHeight;
 
-function summaryPage(choice: Choice, newColumn: () => Column): Column {
-  const { eventLog } = choice.episodes.inquiry;
+/** `next`: the number of the page that follows it. */
+function summaryPage(choice: Choice, newColumn: () => Column, next: number): Column {
+  const { episodes } = choice;
   const write = ({ acts, ...detail }: (typeof summaries)[number]): Column => {
     const column = newColumn();
     column.write("title", choice.title);
-    column.write("body", describeCluster(eventLog));
-    writeConditions(column, eventLog);
+    column.write("body", clusterLine(episodes));
+    writeConditions(column, episodes);
     column.write("heading", "What was done");
-    writeActs(column, choice.episodes, acts);
+    writeActs(column, episodes, acts);
     column.write("heading", "What came of it");
-    writeOutcome(column, choice, (index) => `page ${index + 2}`, detail);
-    writeTerms(column, eventLog);
+    writeOutcome(column, choice, (index) => `page ${index + next}`, detail);
+    writeTerms(column, episodes);
     return column;
   };
   return summaries.values().map(write).find(fitsPage) ?? write(summaries.at(-1)!);
@@ -151,35 +194,36 @@ function episodePage(
   newColumn: () => Column,
   layouts: readonly EpisodeLayout[],
 ): Column {
-  const { inquiry } = choice.episodes;
+  const { episodes } = choice;
+  const { inquiry } = episodes;
   const account = accountOf(inquiry, episode);
-  const { eventLog } = inquiry;
   const illustration = illustrationFor(inquiry, episode);
   const around = (diagram: Block | null, { stepsMax, lacksTable = false }: EpisodeLayout): Column => {
     const column = newColumn();
-    column.write("quiet", [choice.title, describeCluster(eventLog), place].filter(Boolean).join(" · "));
-    writeConditions(column, eventLog, episode);
+    column.write("quiet", [choice.title, clusterLine(episodes), place].filter(Boolean).join(" · "));
+    writeConditions(column, episodes, episode);
     column.write("title", asLine(episode.title));
     writeAccount(column, inquiry, episode, account);
     const table = episode.kind === "fault" ? tableOfRow(episode.example) : null;
     if (table !== null) column.writeTable(lacksTable ? withoutFigures(table) : table);
     if (illustration !== null) writeIllustration(column, illustration);
     if (diagram !== null) column.add(diagram, diagramGap);
-    writeSteps(column, eventLog, account, stepsMax);
-    writeTerms(column, eventLog);
+    writeSteps(column, episodes, account, stepsMax);
+    writeTerms(column, episodes);
     return column;
   };
   const write = (layout: EpisodeLayout): Column => {
     if (illustration?.replacesDiagram === true) return around(null, layout);
     const hasRoom = (diagram: Block) => fitsPage(around(diagram, layout));
-    return around(fittingDiagram({ inquiry, episode, account }, newColumn(), hasRoom, layout.sizes), layout);
+    return around(fittingDiagram({ episodes, episode, account }, newColumn(), hasRoom, layout.sizes), layout);
   };
   // A page that must grow anyway leaves out no more than usual.
   return layouts.values().map(write).find(fitsPage) ?? write(episodeLayouts[0]!);
 }
 
-/** Each page explains the terms that it uses, so that it can be read alone. */
-function writeTerms(column: Column, eventLog: EventLog): void {
+/** Each page explains the terms that it uses, so that it can be read alone. In a demonstration, the teacher does. */
+function writeTerms(column: Column, { outline, inquiry: { eventLog } }: Episodes): void {
+  if (isDemonstration(outline)) return;
   const words = column.shapes.flatMap((shape) => (shape.kind === "text" ? shape.text : []));
   const meanings = explainTerms(eventLog, words.join(" "));
   if (meanings === "") return;
@@ -188,12 +232,12 @@ function writeTerms(column: Column, eventLog: EventLog): void {
 }
 
 /** A long list keeps its beginning, which has the causes, and its end. */
-function writeSteps(column: Column, eventLog: EventLog, { steps }: Account, stepsMax: number): void {
+function writeSteps(column: Column, episodes: Episodes, { steps }: Account, stepsMax: number): void {
   if (steps.length === 0) return;
   const write = (some: Account["steps"]) => {
     for (const { words, events } of some) {
-      const event = eventLog.event(events.at(-1) ?? 0);
-      column.write("item", asLine(words), event === undefined ? "" : describeMoment(eventLog, event.at));
+      const event = episodes.inquiry.eventLog.event(events.at(-1) ?? 0);
+      column.write("item", asLine(words), event === undefined ? "" : momentLabel(episodes, event.at));
     }
   };
   column.write("heading", "Step by step");

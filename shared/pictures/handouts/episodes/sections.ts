@@ -1,11 +1,18 @@
 /** The sections that the pages and the slides of a session share: its summary, and the words and diagram of an episode. */
 import { type Account, accountOf, describeMoment } from "../../../explain/episodes/account.ts";
 import type { Episode, Episodes } from "../../../explain/episodes/episodes.ts";
-import { actsOf, describeCounts, type StepAct, stepActsOf } from "../../../explain/episodes/summary.ts";
+import {
+  actsOf,
+  clusterPhrases,
+  describeCluster,
+  describeCounts,
+  type StepAct,
+  stepActsOf,
+} from "../../../explain/episodes/summary.ts";
 import type { Inquiry } from "../../../explain/explanation.ts";
 import { illustrationOf } from "../../../kinds/illustrations.ts";
 import { truncated, counted } from "../../../text/phrases.ts";
-import { isDemonstration } from "../../../trace/demonstration/steps.ts";
+import { beginningOf, isDemonstration, stepsOf } from "../../../trace/demonstration/steps.ts";
 import { hasTimes } from "../../../trace/imported/times.ts";
 import { scaled } from "../../drawing/shapes.ts";
 import { episodeSource } from "../../part/episode.ts";
@@ -15,7 +22,6 @@ import { type Block, Column } from "./column.ts";
 import type { Illustration } from "./illustration.ts";
 import { conditionRemarks, conditionsIn, withoutHeadline } from "../../../trace/conditions.ts";
 import { wholeSpanOf } from "../../../explain/episodes/groups.ts";
-import type { EventLog } from "../../../trace/event-log.ts";
 import { stageHeading } from "../../../report/stage-lines.ts";
 import { comparedTable } from "./compared-table.ts";
 import type { Value } from "../../story/types.ts";
@@ -32,6 +38,17 @@ export interface Choice {
 
 /** A value may have thousands of letters. */
 export const asLine = (text: string): string => truncated(text, 240).toWellFormed();
+
+/** A demonstration is told in steps, without seconds. */
+export const clusterLine = ({ outline, inquiry: { eventLog } }: Episodes): string =>
+  isDemonstration(outline) ? clusterPhrases(eventLog).join(" · ") : describeCluster(eventLog);
+
+/** "12.5 s", or in a demonstration "step 4". */
+export function momentLabel({ outline, inquiry }: Episodes, at: TimeMs): string {
+  if (!isDemonstration(outline)) return describeMoment(inquiry.eventLog, at);
+  const step = stepsOf(outline).findLast(({ row }) => beginningOf(row) <= at);
+  return step === undefined ? "" : `step ${step.number}`;
+}
 
 /** Of too many acts, the loads stay first, and then the faults. */
 const rankOf = (kind: string): number => ["fault", "load"].indexOf(kind);
@@ -83,20 +100,24 @@ export function writeOutcome(
   const { inquiry, outline } = episodes;
   const chosen = episodes.withIds(ids);
   column.write("body", describeCounts(inquiry.eventLog, outline));
-  if (outline.counts.failed > 0 && hasTimes(inquiry.eventLog))
+  if (outline.counts.failed > 0 && hasTimes(inquiry.eventLog) && !isDemonstration(outline))
     column.write(
       "quiet",
       "The time of a request is when it was sent. The cause of its failure may come later.",
     );
-  for (const [index, episode] of chosen.entries()) {
-    const place = ` (${placeOf(index)})`;
-    column.write("finding", asLine(episode.title) + place, describeMoment(inquiry.eventLog, episode.at));
-    if (!saysWhy) continue;
+  // The steps of a demonstration draw its findings, so these are listed although they have no page.
+  const drawnInSteps = isDemonstration(outline) ? episodes.without(ids).slice(0, namedMax) : [];
+  for (const episode of [...chosen, ...drawnInSteps].sort((a, b) => a.at - b.at)) {
+    const place = chosen.includes(episode) ? ` (${placeOf(chosen.indexOf(episode))})` : "";
+    column.write("finding", asLine(episode.title) + place, momentLabel(episodes, episode.at));
+    // In a demonstration, an election has the cause that its step names.
+    if (!saysWhy || (episode.kind === "leader" && isDemonstration(outline))) continue;
     const why = episode.isFinding ? accountOf(inquiry, episode).paragraphs.at(-1) : undefined;
     if (why !== undefined) column.write("quiet", episode.rows.length > 1 ? `For example: ${why}` : why, "");
     for (const { text } of episode.notes) column.write("quiet", `Note: ${text}`, "");
   }
-  writeRest(column, inquiry, episodes.without(ids), namedMax);
+  const rest = episodes.without(ids).slice(drawnInSteps.length);
+  writeRest(column, inquiry, rest, namedMax - drawnInSteps.length);
 }
 
 const nouns: Partial<Record<Episode["kind"], string>> = {
@@ -186,7 +207,11 @@ export interface Attempt {
 
 /** The first diagram that has room, or else the last one. */
 export function fittingDiagram(
-  { inquiry, episode, account }: { inquiry: Inquiry; episode: Episode; account: Account },
+  {
+    episodes: { inquiry, outline },
+    episode,
+    account,
+  }: { episodes: Episodes; episode: Episode; account: Account },
   { width, measure }: Column,
   hasRoom: (diagram: Block) => boolean,
   attempts: readonly Attempt[],
@@ -200,7 +225,12 @@ export function fittingDiagram(
     const source = { ...episodeSource(inquiry, episode, events, account), title: episode.title };
     const { sheets, notes } = diagramOf(
       source,
-      { heightMax: zoom <= 1 ? Infinity : 0, widthCm: width / zoom / pixelsPerCm, fillsWidth: true },
+      {
+        heightMax: zoom <= 1 ? Infinity : 0,
+        widthCm: width / zoom / pixelsPerCm,
+        fillsWidth: true,
+        isUntimed: isDemonstration(outline),
+      },
       measure,
     );
     const block = {
@@ -213,8 +243,13 @@ export function fittingDiagram(
   return better.find(({ fits }) => fits) ?? draw(attempts.at(-1)!);
 }
 
-/** The conditions of an episode, or of the whole session. */
-export function writeConditions(column: Column, eventLog: EventLog, episode?: Episode): void {
+/** The conditions of an episode, or of the whole session. The handout of a demonstration has none. */
+export function writeConditions(
+  column: Column,
+  { outline, inquiry: { eventLog } }: Episodes,
+  episode?: Episode,
+): void {
+  if (isDemonstration(outline)) return;
   const conditions = withoutHeadline(conditionsIn(eventLog, episode && wholeSpanOf(episode)));
   for (const remark of conditionRemarks(conditions)) column.write("quiet", remark);
 }

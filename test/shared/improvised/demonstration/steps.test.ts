@@ -111,7 +111,7 @@ describe.each(Array.from({ length: sweep(12, 1) }, (_, index) => index + 4))("de
     const { steps, eventLog, choice } = await recording();
     const slides = episodeDeck(choice).slides.slice(-steps.length);
     expect(slides.map((slide) => lettersIn(storyOn(slide)))).toEqual(steps.map(lettersOf));
-    const [summary, ...diagram] = pagesOf(choice, measure)
+    const [summary, ...diagram] = pagesOf(choice, measure, undefined, true)
       .filter(({ id }) => id === "summary")
       .map(({ draw }) =>
         draw()
@@ -130,7 +130,7 @@ describe.each(Array.from({ length: sweep(12, 1) }, (_, index) => index + 4))("de
     const texts = episodeDeck(choice)
       .slides.slice(-steps.length)
       .map(({ text }) => text);
-    const pages = pagesOf(choice, measure).filter(({ id }) => id === "summary");
+    const pages = pagesOf(choice, measure, undefined, true).filter(({ id }) => id === "summary");
     const printed = pages.flatMap(({ draw }) =>
       draw().shapes.flatMap((shape) => (shape.kind === "text" ? shape.text : [])),
     );

@@ -71,7 +71,10 @@ function* flawsOf(session: Session): Generator<string> {
   const { defaultIds: ids, outline, inquiry } = episodes;
   const sheets = pagesOf({ title: "Test", episodes, ids }, measure).map(({ draw }) => draw());
   for (const sheet of sheets) yield* layoutFlaws(sheet);
-  const [summary, ...pages] = sheets.filter(({ caption }) => caption !== "The whole demonstration");
+  const first = sheets.findIndex(({ caption }) => caption === "Test");
+  const [summary, ...pages] = sheets
+    .slice(first)
+    .filter(({ caption }) => !/^(The whole demonstration$|Step \d+: )/.test(caption));
 
   if (pages.length > 7) yield `too many pages: ${pages.length + 1}`;
 
@@ -88,7 +91,10 @@ function* flawsOf(session: Session): Generator<string> {
       if (reported.filter((each) => each === row).length !== 1) yield `not in one episode: ${row.title}`;
 
   for (const [index, episode] of episodes.withIds(ids).entries()) {
-    if (!says(pages[index]!, episode.title) || !says(summary!, `${episode.title} (page ${index + 2})`))
+    if (
+      !says(pages[index]!, episode.title) ||
+      !says(summary!, `${episode.title} (page ${first + index + 2})`)
+    )
       yield `wrong page: ${episode.title}`;
     for (const eventsMax of [120, 12]) {
       const { story } = storyOfPart(episodeSource(inquiry, episode, eventsMax), { eventsMax });

@@ -26,7 +26,7 @@ export interface Actor {
 export const isOfFirstGroup = (event: RecordedEvent): boolean =>
   event.type === "local" && fieldOf(event, "group") === 0;
 
-export function castOf({ eventLog }: Shot): Actor[] {
+export function castOf({ eventLog }: Pick<Shot, "eventLog">): Actor[] {
   const model = modelAt(eventLog, null);
   const members = groupsOf(model)[0]?.members ?? [];
   const newest = Math.max(...members.map(({ term }) => term));

@@ -49,12 +49,13 @@ export interface LogTable {
   readonly rows: readonly (readonly Cell[])[];
 }
 
+type LogShot = Pick<Shot, "eventLog" | "whole" | "other" | "start">;
 type Span = Omit<Column, "verdict">;
 
 /** More columns than these leave no room for their values. */
 const writesMax = 4;
 
-export function logTableOf(options: LogsOptions, shot: Shot, cast: readonly Actor[]): LogTable {
+export function logTableOf(options: LogsOptions, shot: LogShot, cast: readonly Actor[]): LogTable {
   const entries = entriesIn(shot.eventLog);
   const all = shot.whole.size > shot.eventLog.size ? entriesIn(shot.whole).all : entries.all;
   const chosen = options.indexes ?? writesOf(options, shot, shot.whole, all).map(({ index }) => index);
@@ -114,7 +115,7 @@ export function logTableOf(options: LogsOptions, shot: Shot, cast: readonly Acto
 const shortened = ({ text }: Entry): string => text.replace(/^put /, "");
 
 /** Where two runs are compared, a write has one colour in both, at whatever index. Other entries are grey. */
-function commonTones(options: LogsOptions, shot: Shot, other: EventLog): (id: string) => ValueTone {
+function commonTones(options: LogsOptions, shot: LogShot, other: EventLog): (id: string) => ValueTone {
   const writes = [shot.eventLog, other]
     .flatMap((run) =>
       writesOf(options, shot, run, entriesIn(run).all).map((entry) => ({
@@ -137,7 +138,7 @@ function keyOf(run: EventLog, { event, index }: Entry): string | undefined {
 
 function writesOf(
   { keys }: LogsOptions,
-  { whole, start }: Shot,
+  { whole, start }: LogShot,
   run: EventLog,
   all: readonly Entry[],
 ): readonly Entry[] {
@@ -209,7 +210,7 @@ function verdictOf(
 }
 
 /** The node's snapshot, and the entries that it has in folded columns. */
-function blocksOf(spans: readonly Span[], { node, member }: Actor, { eventLog }: Shot): Cell[] {
+function blocksOf(spans: readonly Span[], { node, member }: Actor, { eventLog }: LogShot): Cell[] {
   const plain = { term: null, tone: "value-old" } as const;
   const covered = spans.findLastIndex(({ last }) => last <= member.base);
   const opened = eventLog
