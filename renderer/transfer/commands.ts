@@ -60,6 +60,11 @@ export const transferCommands: readonly WindowCommand[] = [
     },
   ]),
   {
+    ...exportingAs("export.picture", "Picture on the screen", "png"),
+    enabled: (state) => state.slides === "shown" || hasEventsInFront(state),
+    run: () => openTransferDialog({ kind: "export", format: "png", isScreen: true }),
+  },
+  {
     ...exporting("export.scenario", "Save what I did as a scenario", "scenario"),
     keywords: "export download yaml record replay repeat run again",
     run: async () => void (await saveScenario()),

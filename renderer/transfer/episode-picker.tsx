@@ -3,6 +3,7 @@ import { type ReactNode, useDeferredValue, useMemo, useState } from "react";
 import type { EpisodesWish } from "../../shared/contract/transfer.ts";
 import { describeMoment } from "../../shared/explain/episodes/account.ts";
 import { episodesIn, summaryId } from "../../shared/explain/episodes/episodes.ts";
+import type { FormatName } from "../../shared/formats/export/formats.ts";
 import { episodeDeck } from "../../shared/pictures/handouts/episodes/deck.ts";
 import { type Page, pagesOf } from "../../shared/pictures/handouts/episodes/pages.ts";
 import type { Choice } from "../../shared/pictures/handouts/episodes/sections.ts";
@@ -19,6 +20,7 @@ import { sessionName } from "./export.ts";
 import styles from "./transfer.module.css";
 
 interface Props extends EpisodesWish {
+  readonly format: FormatName;
   /** Null when one row is exported, and there is nothing to choose. */
   readonly onChange: ((ids: string[]) => void) | null;
 }
@@ -34,12 +36,12 @@ function previewPagesOf(choice: Choice, slides: EpisodesWish["slides"]): Page[] 
   }));
 }
 
-export function EpisodePicker({ ids: given, slides, onChange }: Props) {
+export function EpisodePicker({ ids: given, slides, format, onChange }: Props) {
   const [episodes] = useState(() =>
     episodesIn(labStore.getState(), useAnnotations.getState().notes, currentOutline()),
   );
   const { eventLog } = episodes.inquiry;
-  const ids = given ?? episodes.defaultIds;
+  const ids = given ?? (format === "pdf" && slides === undefined ? episodes.pdfIds : episodes.defaultIds);
   const pages = useMemo(
     () => previewPagesOf({ title: sessionName(), episodes, ids }, slides),
     [episodes, ids, slides],

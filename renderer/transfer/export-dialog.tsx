@@ -17,6 +17,7 @@ import {
 } from "../../shared/formats/export/formats.ts";
 import { isWholePart } from "../../shared/formats/export/part.ts";
 import { asSentence } from "../../shared/text/phrases.ts";
+import { runCommand } from "../base/commands.ts";
 import { useKind } from "../base/kind-views.ts";
 import { labStore, showsMembership } from "../base/store.ts";
 import { closeTransferDialog as close, type ExportRequest } from "../base/host/transfer-dialog.ts";
@@ -28,6 +29,8 @@ import { hasWrittenSlides, useSlides } from "../slides/store.ts";
 import { copy, type Delivery, exportSession, save } from "./export.ts";
 import { hasEpisodes, partsOf } from "./parts.ts";
 import { openInPerfetto, perfettoAddress } from "./perfetto.ts";
+import { screenPictures } from "./screen/pictures.ts";
+import { sheetFormats } from "./sheet-formats.ts";
 import { hasRecordedSlides, saveRecordedSlides } from "./slides.ts";
 import styles from "./transfer.module.css";
 
@@ -80,9 +83,18 @@ const slideOffers = (["4:3", "16:9"] as const).map((shape) =>
   ),
 );
 const episodeOffers = [
-  episodeOffer("Episodes as PDF", "a page for each episode, with its cause, its diagram and your notes"),
+  episodeOffer("Episodes as PDF", "a summary, and a page for each episode or step with its diagram"),
   ...slideOffers,
 ];
+
+const screenOffer: Offer = {
+  id: "screen",
+  title: "Picture on the screen",
+  about: "what you see now, with its selection, in light colours",
+  extension: "png, .svg, .pdf, .tex",
+  format: "png",
+  isSlides: false,
+};
 
 /** For one row of the outline. */
 const rowOffers = episodeFormats
@@ -98,11 +110,15 @@ const rowOffers = episodeFormats
   .concat(slideOffers);
 
 function offersOf(isSite: boolean): Offer[] {
-  const ofEvents = [
-    ...exportFormatNames.filter((name) => !isSite || !isInstalledFormat(name)),
-    ...pictureFormatNames,
-  ];
+  const ofEvents = (format: FormatName): Offer => ({
+    ...allFormats[format],
+    id: format,
+    format,
+    isSlides: false,
+  });
+  const others = exportFormatNames.filter((name) => name !== "html" && !(isSite && isInstalledFormat(name)));
   return [
+    ...(isSite ? [] : [ofEvents("html")]),
     ...(hasRecordedSlides() ? pictureFormatNames : []).map((format): Offer => ({
       ...slideFormats[format],
       id: `slides.${format}`,
@@ -110,11 +126,14 @@ function offersOf(isSite: boolean): Offer[] {
       isSlides: true,
     })),
     ...(hasEpisodes() ? episodeOffers : []),
-    ...ofEvents.map((format): Offer => ({ ...allFormats[format], id: format, format, isSlides: false })),
+    ...pictureFormatNames.map(ofEvents),
+    screenOffer,
+    ...others.map(ofEvents),
   ];
 }
 
-function isAsked(offer: Offer, { format, isSlides = false, episodes }: ExportRequest): boolean {
+function isAsked(offer: Offer, { format, isSlides = false, isScreen, episodes }: ExportRequest): boolean {
+  if (isScreen === true) return offer === screenOffer;
   if (episodes !== undefined) return offer === (episodes === "pages" ? episodeOffers : slideOffers)[0];
   return offer.episodes === undefined && offer.format === format && offer.isSlides === isSlides;
 }
@@ -126,8 +145,10 @@ export function ExportDialog(request: ExportRequest) {
   const [ids, setIds] = useState(episode === undefined ? undefined : [episode]);
   const forSlides = useSlideChoices();
   const forEvents = useEventChoices(rows, ids);
+  const forScreen = useScreenChoices();
   const wish = { ...offer.episodes, ids };
-  const usual = offer.isSlides ? forSlides(offer.format) : forEvents(offer.format);
+  const usual =
+    offer === screenOffer ? forScreen : offer.isSlides ? forSlides(offer.format) : forEvents(offer.format);
   const choices = offer.episodes === undefined ? usual : episodeChoices(offer.format, wish);
   const { takesEpisodes = false } = choices;
   return (
@@ -156,7 +177,7 @@ export function ExportDialog(request: ExportRequest) {
       )}
       {takesEpisodes && (
         <Suspense fallback={<div className={styles["picker"]} />}>
-          <EpisodePicker {...wish} onChange={episode === undefined ? setIds : null} />
+          <EpisodePicker {...wish} format={offer.format} onChange={episode === undefined ? setIds : null} />
         </Suspense>
       )}
     </FormDialog>
@@ -167,6 +188,31 @@ function episodeChoices(format: FormatName, wish: EpisodesWish): Choices {
   const exportTo = (deliver: Delivery) => () => exportSession(format, {}, deliver, undefined, wish);
   const actions = textDiagrams.has(format) && <Button onClick={closing(exportTo(copy))}>Copy</Button>;
   return { run: exportTo(save), fields: null, actions, takesEpisodes: true };
+}
+
+function useScreenChoices(): Choices {
+  const [pictures] = useState(() => screenPictures(labStore.getState()));
+  const [command, setCommand] = useState(pictures[0]!.command);
+  const [format, setFormat] = useState("png");
+  return {
+    run: async () => runCommand(`${command}.${format}`),
+    fields: (
+      <>
+        <SelectField
+          label="Picture"
+          value={command}
+          onValue={setCommand}
+          options={pictures.map((picture) => [picture.command, picture.topic])}
+        />
+        <SelectField
+          label="File type"
+          value={format}
+          onValue={setFormat}
+          options={Object.entries(sheetFormats).map(([name, { title }]) => [name, title])}
+        />
+      </>
+    ),
+  };
 }
 
 function useSlideChoices(): (format: PictureFormatName) => Choices {

@@ -1,65 +1,41 @@
-import {
-  Download,
-  ExternalLink,
-  FileImage,
-  FileText,
-  FolderInput,
-  ListChecks,
-  Presentation,
-  Regex,
-} from "lucide-react";
-import { pictureFormatNames } from "../../shared/contract/transfer.ts";
-import { slideFormats } from "../../shared/formats/export/formats.ts";
-import { commandItem as item, findCommand } from "../base/commands.ts";
+import { Ellipsis, FileImage, FileText, Globe, ListChecks, Presentation } from "lucide-react";
+import { commandItem as item } from "../base/commands.ts";
 import { type LabStore, labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
+import { hasWrittenSlides, useSlides } from "../slides/store.ts";
+import { hasEpisodes } from "./parts.ts";
+import { screenPictures } from "./screen/pictures.ts";
 import { sheetFormats } from "./sheet-formats.ts";
 import { hasRecordedSlides } from "./slides.ts";
 
-/** The formats of the timeline or slide in front, and a submenu for each view that shows a picture. */
-function picturesOf(state: LabStore): MenuEntry[] {
-  const formats = Object.keys(sheetFormats).filter((format) => format !== "pdf" || !state.isPage);
-  const itemsOf = (id: string) => formats.map((format) => item(`${id}.${format}`, state, FileImage));
-  if (state.slides === "shown") return itemsOf("picture.slide");
-  const views = Array.from(
-    document.querySelectorAll<HTMLElement>("[data-picture]"),
-    ({ dataset }) => dataset["picture"]!,
-  );
-  const submenus = [...new Set(views)].map((id) => ({
-    label: findCommand(`picture.${id}.png`)?.topic ?? id,
-    icon: FileImage,
-    entries: itemsOf(`picture.${id}`),
-  }));
-  return [...itemsOf("picture"), ...submenus];
+/** An exported page has no dialog. It offers the formats of the timeline, and a submenu for each other picture. */
+function entriesOfPage(state: LabStore): MenuEntry[] {
+  const formats = Object.keys(sheetFormats).filter((format) => format !== "pdf");
+  return screenPictures(state).flatMap(({ command, topic }, index): MenuEntry[] => {
+    const entries = formats.map((format) => item(`${command}.${format}`, state, FileImage));
+    return index === 0 ? entries : [{ label: topic, icon: FileImage, entries }];
+  });
 }
 
 function entriesOf(state: LabStore): readonly MenuEntry[] {
-  const pictures = picturesOf(state);
-  if (state.isPage) return pictures;
-  const slides = pictureFormatNames.map((format) =>
-    item(`export.${format}`, state, Presentation, `${slideFormats[format].title}…`),
-  );
-  const inLab = [
-    item("export.scenario", state, ListChecks),
-    ...(state.isSite ? [] : [item("perfetto", state, ExternalLink)]),
-  ];
+  if (state.isPage) return entriesOfPage(state);
+  // The PDF of a lesson is its slides.
+  const isLesson = hasWrittenSlides(useSlides.getState());
+  const pdf = isLesson ? "export.pdf" : hasEpisodes() ? "export.episodes.pages" : "export.diagram.pdf";
+  const slides = hasRecordedSlides() ? "export.pdf" : "export.episodes.slides";
   return [
-    item("export", state, Download),
-    item("export.episodes.pages", state, FileText, "Episodes as PDF…"),
-    item("export.episodes.slides", state, Presentation, "Episodes as slides…"),
-    item("export.diagram.pdf", state, FileText, "Diagram as PDF, SVG or PNG…"),
-    ...(hasRecordedSlides() ? slides : []),
-    ...(state.slides === "shown" ? [] : inLab),
+    ...(state.isSite ? [] : [item("export", state, Globe, "Web page…")]),
+    item(pdf, state, FileText, "PDF…"),
+    ...(isLesson ? [] : [item(slides, state, Presentation, "Slides…")]),
+    item("export.picture", state, FileImage, "Picture on the screen…"),
+    ...(state.slides === "shown" ? [] : [item("export.scenario", state, ListChecks)]),
     "separator",
-    ...pictures,
-    "separator",
-    item("session.import", state, FolderInput),
-    ...(state.isSite ? [] : [item("import.pattern", state, Regex)]),
+    item(state.isSite ? "export.jsonl" : "export.session", state, Ellipsis, "Other formats…"),
   ];
 }
 
-/** The menu of exports and imports, in the top bar and above slides. An exported page saves only pictures of its lab. */
+/** The menu of exports, in the top bar and above slides. An exported page saves only pictures of its lab. */
 export function TransferMenu() {
   const isEmpty = useLab(({ isPage, slides }) => isPage && slides === "shown");
   if (isEmpty) return null;

@@ -7,6 +7,8 @@ export interface ExportRequest {
   readonly format: FormatName;
   /** True for the slides in this format, instead of the diagram. */
   readonly isSlides?: boolean;
+  /** True for a picture as it is on the screen. */
+  readonly isScreen?: boolean;
   /** Opens with the episodes of the session in this form. */
   readonly episodes?: "pages" | "slides";
   /** The id of the one row of the outline that is exported. */

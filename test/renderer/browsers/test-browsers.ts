@@ -62,10 +62,13 @@ export function testBrowsers(visits: Visits): void {
     await page.getByRole("button", { name: "Enlarge the ring" }).click();
     await page.locator('[data-picture="ring"] svg path').first().waitFor();
     await page.getByRole("button", { name: "Export", exact: true }).press("Enter");
-    await page.getByRole("menuitem", { name: "Save the ring" }).press("ArrowRight");
+    await page.getByRole("menuitem", { name: "Picture on the screen…" }).press("Enter");
+    const dialog = page.getByRole("dialog");
+    await dialog.getByLabel("Picture", { exact: true }).selectOption("Save the ring");
+    await dialog.getByLabel("File type").selectOption("SVG");
     const [download] = await Promise.all([
       page.waitForEvent("download"),
-      page.getByRole("menuitem", { name: "Save the ring as SVG" }).press("Enter"),
+      dialog.getByRole("button", { name: "Export", exact: true }).press("Enter"),
     ]);
     expect(readFileSync(await download.path(), "utf8")).toContain("<path");
   });

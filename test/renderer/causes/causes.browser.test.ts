@@ -85,7 +85,7 @@ it("a why names the cause, shows its moment, and opens again in an exported page
   expect(await moment()).not.toBe("now");
 
   await button("Export").click();
-  await page.getByRole("menuitem", { name: "Export…" }).click();
+  await page.getByRole("menuitem", { name: "Web page…" }).click();
   const download = page.waitForEvent("download");
   await page.getByRole("dialog").getByRole("button", { name: "Export", exact: true }).click();
   const dir = mkdtempSync(join(tmpdir(), "lightcone-why-"));

@@ -5,6 +5,7 @@ import type { ScenarioRunState } from "../../../shared/contract/studio.ts";
 import { borrowBrowser, type BorrowedBrowser } from "../../shared-browser.ts";
 import { eventually } from "../../eventually.ts";
 import { buildSite, type BuiltSite } from "./built-site.ts";
+import { command } from "../shell/ways.ts";
 
 export class Visits {
   site!: BuiltSite;
@@ -58,11 +59,7 @@ export async function play(page: Page, id: string): Promise<ScenarioRunState> {
 }
 
 export async function choose(page: Page, name: string, content: string | Buffer): Promise<void> {
-  await page.getByRole("button", { name: "Export", exact: true }).click();
-  const [chooser] = await Promise.all([
-    page.waitForEvent("filechooser"),
-    page.getByRole("menuitem", { name: "Import…" }).click(),
-  ]);
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), command(page, "Import…")]);
   await chooser.setFiles({ name, mimeType: "application/octet-stream", buffer: Buffer.from(content) });
 }
 

@@ -20,7 +20,7 @@ it("names the heartbeats in the legend and the export, and offers the level that
   expect.soft(await page.getByLabel("Detail", { exact: true }).textContent()).toContain("everything");
   expect.soft(await page.getByLabel("Signs").first().textContent()).toContain("heartbeats");
   await page.getByRole("button", { name: "Export", exact: true }).click();
-  await page.getByRole("menuitem", { name: "Export…" }).click();
+  await page.getByRole("menuitem", { name: "Web page…" }).click();
   expect(await page.getByRole("dialog").innerText()).toContain("Include heartbeats");
   expect(real.complaints).toEqual([]);
 });

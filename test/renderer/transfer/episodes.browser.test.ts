@@ -16,6 +16,15 @@ const submit = () => dialog().getByRole("button", { name: "Export", exact: true 
 
 async function openDialog(name: string): Promise<void> {
   await real.page.getByRole("button", { name: "Export", exact: true }).click();
+  await real.page.getByRole("menuitem", { name }).waitFor();
+  expect(await real.page.getByRole("menuitem").allTextContents()).toEqual([
+    expect.stringMatching(/^Web page…/),
+    "PDF…",
+    "Slides…",
+    "Picture on the screen…",
+    "Save what I did as a scenario",
+    "Other formats…",
+  ]);
   await real.page.getByRole("menuitem", { name }).click();
 }
 
@@ -35,7 +44,7 @@ it("exports the ticked rows, a row alone as Mermaid, and a page that opens on it
   await real.running.call("data.put", { ...seat, node: "node-2", value: "Bob", context });
   await real.page.getByRole("treeitem", { name: "Conflict in seat:12A" }).waitFor();
 
-  await openDialog("Episodes as PDF…");
+  await openDialog("PDF…");
   const preview = dialog().getByRole("region", { name: "Preview" });
   await preview.getByText("What came of it").waitFor();
   for (const name of ["Summary", conflict]) await dialog().getByRole("checkbox", { name }).press("Space");
@@ -46,7 +55,7 @@ it("exports the ticked rows, a row alone as Mermaid, and a page that opens on it
   const { bookmarks } = await readPdf(readFileSync(await downloaded()));
   expect(bookmarks).toEqual([expect.stringContaining("write cart = bread"), conflict]);
 
-  await openDialog("Export…");
+  await openDialog("Web page…");
   await preview.waitFor();
   const address = pathToFileURL(await downloaded()).href;
 

@@ -26,11 +26,13 @@ function keep(name: string, bytes: Buffer): Buffer {
 /** It takes the keyboard and plain selectors: a search by role, and a click, each cost several frames of a live lab. */
 async function saved(named: string, format: string): Promise<Buffer> {
   const { page } = real;
-  const title = `Save ${named} as ${format}`;
   await page.locator('button[aria-haspopup="menu"]:visible', { hasText: /^Export$/ }).press("Enter");
-  const item = (text: string) => page.locator('[role="menuitem"]', { hasText: text }).first();
-  if (!["the timeline", "this slide"].includes(named)) await item(`Save ${named}`).press("ArrowRight");
-  const [download] = await Promise.all([page.waitForEvent("download"), item(title).press("Enter")]);
+  await page.locator('[role="menuitem"]', { hasText: "Picture on the screen" }).press("Enter");
+  const fields = page.locator("dialog select");
+  await fields.nth(1).selectOption({ label: `Save ${named}` });
+  await fields.nth(2).selectOption({ label: format });
+  const submit = page.locator("dialog button", { hasText: /^Export$/ });
+  const [download] = await Promise.all([page.waitForEvent("download"), submit.press("Enter")]);
   // Each picture of a session has a name of its own.
   expect(download.suggestedFilename()).toContain(`-${named.split(" ")[1]!.toLowerCase()}.`);
   return readFileSync(await download.path());
@@ -153,18 +155,10 @@ describe("of a live cluster", () => {
     await real.button(`Shrink ${named}`).click();
   });
 
-  it("the submenu, by mouse, saves a small view, in light colours under the dark theme", async () => {
+  it("a small view is saved in light colours under the dark theme", async () => {
     const { page } = real;
     await real.command("Theme: dark");
-    await real.button("Export").click();
-    await page.getByRole("menuitem", { name: "Save the ring" }).click();
-    const item = page.getByRole("menuitem", { name: "Save the ring as SVG" });
-    await item.waitFor();
-    const { x, y, width, height } = (await item.boundingBox())!;
-    // A submenu stays open only for a pointer that moves towards it, so the pointer must not jump.
-    await page.mouse.move(x + width / 2, y + height / 2, { steps: 8 });
-    const [download] = await Promise.all([page.waitForEvent("download"), item.click()]);
-    const svg = readFileSync(await download.path(), "utf8");
+    const svg = (await saved("the ring", "SVG")).toString();
     expect(svg).toContain("#2b6cb3");
     expect(svg).not.toContain("#12171f");
     expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");

@@ -10,8 +10,9 @@ const real = useRealWindow(1);
 
 async function exported(format: string, slide = "All slides"): Promise<{ name: string; bytes: Buffer }> {
   await real.button("Export").click();
-  await real.page.getByRole("menuitem", { name: `Slides as ${format}…` }).click();
+  await real.page.getByRole("menuitem", { name: "PDF…" }).click();
   const dialog = real.page.getByRole("dialog");
+  if (format !== "PDF") await dialog.getByLabel("Format").selectOption(`slides.${format.toLowerCase()}`);
   await dialog.getByLabel("Slides", { exact: true }).selectOption({ label: slide });
   return confirmed();
 }
@@ -51,7 +52,8 @@ it("saves the slides of a lesson as PDF, PNG and SVG, with letters that only the
   expect(real.complaints).toEqual([]);
 
   await real.button("Export").click();
-  await real.page.getByRole("menuitem", { name: "Diagram as PDF, SVG or PNG…" }).click();
+  await real.page.getByRole("menuitem", { name: "Other formats…" }).click();
+  await real.page.getByRole("dialog").getByLabel("Format").selectOption("pdf");
   await real.page.getByRole("dialog").getByLabel("Width").selectOption("8.5");
   const diagram = await readPdf((await confirmed()).bytes);
   expect(diagram.size[0]).toBe(241);

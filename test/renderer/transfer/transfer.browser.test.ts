@@ -66,7 +66,7 @@ it("a dropped session becomes a page that opens from the disk with selection and
   await real.search().fill(`event:${noted}`);
   await real.page.keyboard.press("Enter");
   await real.idle();
-  await chooseInMenu(real.page, "Export…");
+  await chooseInMenu(real.page, "Web page…");
   const path = await downloaded(real.page, () => confirmExport());
 
   const page = await real.browser.newPage({ offline: true, reducedMotion: "reduce" });
@@ -165,7 +165,7 @@ it("hands the trace of the running cluster to a page that answers like Perfetto"
   const server = createServer((_, response) => response.setHeader("Content-Type", "text/html").end(html));
   await once(server.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => server.close().closeAllConnections());
-  await chooseInMenu(real.page, "Open in Perfetto…");
+  await real.command("Open in Perfetto…");
   await real.page
     .getByLabel("Address of Perfetto")
     .fill(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
@@ -186,7 +186,7 @@ it("offers to save a scenario with the background load", async () => {
   await chooseInMenu(real.page, "Save what I did as a scenario");
   const offer = real.page.getByRole("button", { name: "Save with the load" });
   expect(readFileSync(await downloaded(real.page, () => offer.click()), "utf8")).toContain("client: load-1");
-  await chooseInMenu(real.page, "Export…");
+  await chooseInMenu(real.page, "Other formats…");
   await real.page.getByRole("dialog").getByLabel("Format").selectOption("scenario");
   await real.page.getByLabel("Include the background load").click();
   expect(readFileSync(await downloaded(real.page, confirmExport), "utf8")).toContain("client: load-1");

@@ -38,7 +38,7 @@ export function testCluster(visits: Visits): void {
     await page.getByRole("button", { name: "1 conflict" }).waitFor();
 
     await page.getByRole("button", { name: "Export", exact: true }).click();
-    await page.getByRole("menuitem", { name: "Episodes as PDF…" }).click();
+    await page.getByRole("menuitem", { name: "PDF…" }).click();
     await page.getByRole("region", { name: "Preview" }).getByText("What came of it").waitFor();
     const [download] = await Promise.all([
       page.waitForEvent("download"),
