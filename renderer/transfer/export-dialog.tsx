@@ -109,13 +109,14 @@ const rowOffers = episodeFormats
   }))
   .concat(slideOffers);
 
+const ofEvents = (format: FormatName): Offer => ({
+  ...allFormats[format],
+  id: format,
+  format,
+  isSlides: false,
+});
+
 function offersOf(isSite: boolean): Offer[] {
-  const ofEvents = (format: FormatName): Offer => ({
-    ...allFormats[format],
-    id: format,
-    format,
-    isSlides: false,
-  });
   const others = exportFormatNames.filter((name) => name !== "html" && !(isSite && isInstalledFormat(name)));
   return [
     ...(isSite ? [] : [ofEvents("html")]),

@@ -73,12 +73,13 @@ function faultsOf(columns: readonly Column[]): MatchedFault[] {
   }));
 }
 
+// Seeds differ by milliseconds.
+const rounded = (ms: number): string => duration(ms < 1_000 ? Math.round(ms) : Math.round(ms / 100) * 100);
+
 /** "for 4.5 s", over all runs that have the fault. */
 function describeLength(found: readonly FaultFigures[]): string {
   const lengths = found.flatMap(({ durationMs }) => durationMs ?? []);
   if (lengths.length === 0) return "until the end";
-  // Seeds differ by milliseconds.
-  const rounded = (ms: number): string => duration(ms < 1_000 ? Math.round(ms) : Math.round(ms / 100) * 100);
   const range = describeRange(rounded(Math.min(...lengths)), rounded(Math.max(...lengths)));
   return `for ${range}${lengths.length < found.length ? ", or until the end" : ""}`;
 }

@@ -52,6 +52,11 @@ const textOf = (table: SideBySide): string =>
     .join("\n")
     .replaceAll(/(?<=\S) {2,}/g, " | ");
 
+const lasting = (durationMs: number | null): RunFigures => {
+  const plain = run(["cut", 1]);
+  return { ...plain, intervals: [{ ...plain.intervals[0]!, durationMs }] };
+};
+
 const seeds = (...failed: number[]) => failed.map((count) => run(["B killed", count]));
 
 describe("the table of an experiment", () => {
@@ -104,10 +109,6 @@ In all
   });
 
   it("gives the length of a fault over all runs", () => {
-    const lasting = (durationMs: number | null): RunFigures => {
-      const plain = run(["cut", 1]);
-      return { ...plain, intervals: [{ ...plain.intervals[0]!, durationMs }] };
-    };
     const titleOf = (...lengths: (number | null)[]) => tableOf(lengths.map(lasting)).sections[0]!.title;
     expect(titleOf(4_498, 4_503)).toBe("During “cut” (for 4.5 s)");
     expect(titleOf(4_500, 6_000, null)).toBe("During “cut” (for 4.5 to 6 s, or until the end)");
