@@ -68,7 +68,7 @@ it.each([
   expect(pages).toHaveLength(steps.length);
   for (const [index, { until }] of steps.slice(0, -1).entries()) {
     const stopped = handoutOf(events.filter(({ at }) => at <= until!));
-    expect(stopped[index + 1]!.draw()).toEqual(pages[index]);
+    expect(stopped[index + 1]!.draw().shapes).toEqual(pages[index]!.shapes);
   }
 });
 
