@@ -1049,6 +1049,7 @@ export type CommandParams = {
     scope?: string | undefined;
     step?: { at: number; from: number; to: number; version?: string | undefined } | undefined;
     until?: { at: number; counter: number } | undefined;
+    limit?: number | undefined;
   };
   /** Ends a node at once, as SIGKILL does. Its data stays. */
   "node.kill": { node: string };
@@ -3331,6 +3332,9 @@ export interface FoundRecord {
   readonly kind: "found";
   /** Null when the log has no such record. */
   readonly place: { readonly file: string; readonly offset: number; readonly ordinal: number } | null;
+  /** With `limit`: the key's newest records in the order of the log, and the number of all its records. */
+  readonly places?: readonly { readonly file: string; readonly offset: number; readonly ordinal: number }[];
+  readonly count?: number;
 }
 
 /** The answer to a data command, whatever the HTTP layer in between called it. */

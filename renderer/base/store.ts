@@ -118,6 +118,8 @@ export interface LabStore extends Prefs {
   readonly stoppedAt: TimeMs;
   /** Null while the views follow the latest request. Views read it through ./subject.ts. */
   readonly subject: ChosenSubject | null;
+  /** True when the latest request may be one of the load, although the user has sent one. */
+  readonly followsLoad: boolean;
   readonly selection: Selection | null;
   /** The node whose perspective the timeline and the map show; null for the whole cluster. */
   readonly seenBy: NodeId | null;
@@ -292,6 +294,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   following: true,
   stoppedAt: 0,
   subject: null,
+  followsLoad: false,
   selection: null,
   seenBy: null,
   anchor: null,

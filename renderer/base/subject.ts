@@ -20,13 +20,13 @@ import { type ChosenSubject, labStore, type LabStore, selectedEvent, useLab } fr
 
 /** `taught`: the keys that a lesson is about. Requests of other keys are then not followed. */
 export function subjectOf(state: LabStore, taught = usePointed.getState().keys): Subject {
-  const { eventLog, subject, cursor, following, stoppedAt } = state;
+  const { eventLog, subject, cursor, following, stoppedAt, followsLoad } = state;
   const event = selectedEvent(state);
   const selected = event === undefined ? noSubject : subjectOfEvent(eventLog, event);
   const { span = null, downtime } = subject ?? {};
   if (selected.key !== null) return { ...selected, span, ...(downtime !== undefined && { downtime }) };
   if (subject !== null) return subject;
-  const request = latestRequest(eventLog, cursor ?? (following ? eventLog.last : stoppedAt));
+  const request = latestRequest(eventLog, cursor ?? (following ? eventLog.last : stoppedAt), followsLoad);
   const latest = request === undefined ? noSubject : subjectOfEvent(eventLog, request);
   const isTaught = taught.length === 0 || taught.some((key) => key === latest.key);
   return isTaught ? latest : subjectOfKey(eventLog, asKey(taught[0]!));
@@ -50,7 +50,13 @@ const nothingSelected = () => ({ selection: null, anchor: null, marked: new Set<
 export function chooseKey(key: string | null, isStrong?: boolean): void {
   const named = key === null ? null : subjectOfKey(labStore.getState().eventLog, asKey(key));
   const subject = named && { ...named, isStrong: isStrong ?? named.isStrong, row: null };
-  labStore.setState({ ...nothingSelected(), subject });
+  labStore.setState({ ...nothingSelected(), subject, followsLoad: false });
+}
+
+/** Follows the latest request of any client, also of the load, until the user chooses a key or sends a request. */
+export function followAllRequests(): void {
+  labStore.getState().showPresent();
+  labStore.setState({ ...nothingSelected(), subject: null, followsLoad: true });
 }
 
 /** Shows the span of a subject, and the cluster as it was at its end. */

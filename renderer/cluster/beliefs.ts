@@ -74,6 +74,6 @@ export function doubtsAbout(model: SessionModel, about: NodeId): Doubt {
 
 /** "suspected by 2 of 4": the worst belief about a node. Null when no other node doubts it. */
 export function doubtText({ suspect, dead, of }: Doubt): string | null {
-  if (dead.length > 0) return `thought dead by ${dead.length} of ${of}`;
+  if (dead.length > 0) return `declared dead by ${dead.length} of ${of}`;
   return suspect.length > 0 ? `suspected by ${suspect.length} of ${of}` : null;
 }

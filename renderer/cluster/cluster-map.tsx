@@ -129,7 +129,7 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   const chosen = nodes.find(({ node }) => selection?.kind === "node" && selection.node === node);
   const selected = chosen?.node ?? null;
   const current = chosen ?? nodes[0]!;
-  const doubted = useDoubted(nodes, layout, selected);
+  const doubted = useDoubted(nodes, layout, selected, isLarge);
   const placed = placeMapLabels({
     nodes,
     links,
@@ -184,10 +184,17 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   );
 }
 
-function useDoubted(nodes: readonly NodeFacts[], layout: MapLayout, selected: string | null) {
+/** The small map shows beliefs only in a perspective, and in a lesson about them. */
+function useDoubted(
+  nodes: readonly NodeFacts[],
+  layout: MapLayout,
+  selected: string | null,
+  isLarge: boolean,
+) {
   const isDetailed = useLab(showsMembership);
   const isTaught = usePointed(({ show }) => show?.panel === "members");
-  return doubtedAmong(nodes, layout, (node) => isDetailed || isTaught || node === selected);
+  const shown = isLarge || isTaught ? nodes : nodes.filter(({ belief }) => belief !== undefined);
+  return doubtedAmong(shown, layout, (node) => isDetailed || isTaught || node === selected);
 }
 
 /** The same layout as long as the sides are the same. */

@@ -76,3 +76,8 @@ export function zigzag(segment: Segment, depth: number): string {
   );
   return `M${corners.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join("L")}`;
 }
+
+/** Whether a point lies inside a convex polygon, whose corners are given clockwise. */
+export const isInside = (point: Point, corners: readonly Point[]): boolean =>
+  corners.length > 2 &&
+  corners.every((corner, index) => sideOf(corner, corners[(index + 1) % corners.length]!, point) > 0);

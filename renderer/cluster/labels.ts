@@ -1,6 +1,6 @@
 /** Places labels beside discs so that they cover neither each other nor anything else that matters. */
 import { abbreviate } from "../../shared/text/abbreviate.ts";
-import type { Point } from "./geometry.ts";
+import { isInside, type Point } from "./geometry.ts";
 
 export interface Extent {
   readonly width: number;
@@ -22,6 +22,8 @@ export interface Wish<Form extends Extent> {
   readonly forms: readonly Form[];
   /** The distances to try, in gaps. Among many discs only the nearest says which one is meant. */
   readonly reaches?: readonly number[];
+  /** A convex polygon, clockwise, in which the label must not stand. */
+  readonly outside?: readonly Point[];
 }
 
 const directions: readonly Point[] = [
@@ -40,10 +42,11 @@ export function placeLabels<Form extends Extent>(
   gap: number,
 ): ((Form & Point) | null)[] {
   const taken: Box[] = [];
-  return wishes.map(({ beside, towards, forms, reaches = [1] }) => {
+  return wishes.map(({ beside, towards, forms, reaches = [1], outside = [] }) => {
     const along = ({ x, y }: Point) => x * towards.x + y * towards.y;
     const ordered = directions.toSorted((a, b) => along(b) - along(a));
     const isFree = (box: Box) =>
+      !isInside(box, outside) &&
       distanceTo(box, beside) >= beside.radius &&
       avoided.every((disc) => distanceTo(box, disc) >= disc.radius + gap / 2) &&
       taken.every((other) => !overlap(box, other, gap));

@@ -86,6 +86,8 @@ export function placeMapLabels(given: Given): PlacedLabels {
         { em, namesKeys, isCrowded, shorten, showsDoubt: doubted.has(facts.node) },
       ),
       reaches: isCrowded ? [1, 2.5, 4.5] : [1],
+      // Among the links, a label seems to belong to them. Only many nodes need that room, and their labels have stems.
+      outside: nodes.length > fewNodes ? [] : [...places.values()].filter(({ side }) => side === place.side),
     };
   });
   const avoided = [

@@ -8,6 +8,8 @@ import type { EventLog } from "../../shared/trace/event-log.ts";
 import { isWritten } from "../../shared/trace/imported/imported.ts";
 import { laneName } from "../../shared/trace/imported/sketched.ts";
 import { kindIn } from "../base/kind-views.ts";
+import { labStore } from "../base/store.ts";
+import { subjectOf } from "../base/subject.ts";
 import { shortName } from "../timeline/paint/paint-labels.ts";
 import { shownTimeline } from "../timeline/shown.ts";
 
@@ -33,7 +35,8 @@ function nameOf(
     return fault.kind === "partition" || fault.kind === "link" || fault.kind === "rule"
       ? fault.text
       : `${story!.nameOf(fault.node)} ${fault.text}`;
-  if (mark === undefined || isWritten(event)) return shortName(event, eventLog);
+  if (mark === undefined || isWritten(event))
+    return shortName(event, eventLog, subjectOf(labStore.getState()).key);
   if (event.type === "lost") return "message lost";
   const own = kindIn(eventLog).event?.markName(event, eventLog, mark);
   if (own !== undefined) return own;
@@ -57,7 +60,7 @@ export function shownEvent(eventLog: EventLog, story: Story | null, event: Recor
     mark,
     name,
     title: name.startsWith(lane) || event.node === labLane ? name : `${lane}: ${name}`,
-    tone: mark?.value?.tone ?? "value-old",
+    tone: mark?.value?.tone ?? shownTimeline.current?.toneOf?.(event) ?? "value-old",
     clock: !isCounted
       ? null
       : story === null

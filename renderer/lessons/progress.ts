@@ -95,7 +95,7 @@ export async function perform(step: LessonStep): Promise<void> {
   useProgress.setState({ busy: true, error: null });
   // If a recording was opened meanwhile, this returns to the lesson.
   pointTo(aloneOf(key));
-  labStore.setState({ subject: null });
+  labStore.setState({ subject: null, followsLoad: false });
   try {
     // The window opens while the nodes start.
     await guide.patiently(({ lab }) => lab?.nodes.every(({ status }) => status !== "starting") === true);

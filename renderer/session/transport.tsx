@@ -2,7 +2,7 @@ import { ChevronsLeft, ChevronsRight, Pause, Play, SkipBack, StepBack, StepForwa
 import type { ReactNode } from "react";
 import { runCommand } from "../base/commands.ts";
 import { useHasTimes } from "../base/session/imported.ts";
-import { isGoingOn, isSimulated, labStore, useLab } from "../base/store.ts";
+import { isGoingOn, isSimulated, type LabStore, labStore, useLab } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { Select } from "../base/ui/field.tsx";
 import { elapsed, groupedCount, plural } from "../base/format.ts";
@@ -91,10 +91,11 @@ export function Transport({ overview }: { readonly overview: ReactNode }) {
 }
 
 /** The finer levels have a button of their own for a view that was only moved. */
+const hasLeftPresent = ({ cursor, detail, following }: LabStore): boolean =>
+  cursor !== null || (detail === "story" && !following);
+
 export function BackToPresent() {
-  const isPast = useLab(
-    (state) => isGoingOn(state) && (state.cursor !== null || (state.detail === "story" && !state.following)),
-  );
+  const isPast = useLab((state) => isGoingOn(state) && hasLeftPresent(state));
   return (
     isPast && (
       <Button variant="primary" onClick={labStore.getState().showPresent}>
@@ -122,7 +123,7 @@ function RequestCount() {
 function Moment() {
   const text = useLab((state) => {
     const { cursor, eventLog } = state;
-    return cursor === null && isGoingOn(state)
+    return isGoingOn(state) && !hasLeftPresent(state)
       ? null
       : elapsed((cursor ?? eventLog.last) - eventLog.first, 1);
   });

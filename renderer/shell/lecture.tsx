@@ -15,6 +15,7 @@ import { shownAlone, usualViews, viewWith } from "./views.ts";
 import { StepDecision } from "../inspector/decision.tsx";
 import { Cards } from "../lessons/cards.tsx";
 import { useProgress } from "../lessons/progress.ts";
+import { HiddenRequests } from "../timeline/hidden-requests.tsx";
 import { useShownStory } from "../timeline/story/shown-story.ts";
 import { Timeline } from "../timeline/timeline.tsx";
 import { LabGuard } from "./lab-guard.tsx";
@@ -147,7 +148,10 @@ function LabLecture() {
         {hasKeys && !isInCard && <KeyChoice />}
         {hasWaiting && <StepBar />}
         {!isRecorded && !hasWaiting && (
-          <span className={styles["about"]}>{[world, span, about].filter(Boolean).join(" · ")}</span>
+          <span className={styles["about"]}>
+            {!isInCard && <HiddenRequests />}
+            {[world, span, about].filter(Boolean).join(" · ")}
+          </span>
         )}
         {!isInCard && (
           <span className={styles["outline"]}>

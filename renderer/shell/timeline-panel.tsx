@@ -10,6 +10,7 @@ import { Button } from "../base/ui/button.tsx";
 import { Panel } from "../base/ui/panel.tsx";
 import { Choice, WordChoice } from "../base/ui/toggle.tsx";
 import { ClocksChoice } from "../timeline/story/clocks-choice.tsx";
+import { HiddenRequests } from "../timeline/hidden-requests.tsx";
 import { TimelineMenu } from "../timeline/menus.tsx";
 import { useShownStory } from "../timeline/story/shown-story.ts";
 import { KeyChoice, useSpanText } from "../timeline/subject-title.tsx";
@@ -97,7 +98,13 @@ function Tools() {
 function About() {
   const about = useShownStory((shown) => shown.about);
   const span = useSpanText();
-  return useLab(isImported) ? <TraceSteps /> : [span, about].filter(Boolean).join(" · ");
+  if (useLab(isImported)) return <TraceSteps />;
+  return (
+    <>
+      <HiddenRequests />
+      {[span, about].filter(Boolean).join(" · ")}
+    </>
+  );
 }
 
 function StoryOverview() {

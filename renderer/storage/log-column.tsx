@@ -1,15 +1,19 @@
 import type { ComponentProps } from "react";
 import type { RecordView } from "../../shared/contract/storage.ts";
+import { ellipsise } from "../../shared/text/abbreviate.ts";
+import { plural } from "../base/format.ts";
 import { showEvent } from "../base/show-event.ts";
 import { labStore } from "../base/store.ts";
 import { eventOfRecord } from "../base/stored-writes.ts";
 import { showToast } from "../base/toasts.ts";
 import { Link } from "../base/ui/event-parts.tsx";
 import { Problem } from "../base/ui/form.tsx";
+import { Toggle } from "../base/ui/toggle.tsx";
 import { placeOfKind } from "./describe.ts";
 import styles from "./log.module.css";
 import { PageButtons } from "./page-buttons.tsx";
 import { RecordList } from "./record-list.tsx";
+import { type KeyRecords, useOnlyKey } from "./use-key-records.ts";
 
 /** Where the page has no event of its step, the timeline shows its moment. */
 function showInTimeline(node: string, record: RecordView): void {
@@ -24,21 +28,38 @@ function showInTimeline(node: string, record: RecordView): void {
   else void showEvent(event.id);
 }
 
+function KeyCount({ records, count, error, showOlder }: KeyRecords) {
+  if (count === null) return error === null && <span>Reading the log…</span>;
+  return (
+    <span>
+      {records.length < count && `newest ${records.length} of `}
+      {plural(count, "record")} {showOlder !== null && <Link onClick={showOlder}>Show older</Link>}
+    </span>
+  );
+}
+
 /** The records under their heading, and the ways on from the chosen one. */
 export function LogColumn({
   onFields,
   ...list
 }: ComponentProps<typeof RecordList> & { readonly onFields: () => void }) {
-  const { view, records } = list;
-  const { chosen, absence, shown } = records;
+  const { view, records, followed } = list;
+  const { chosen, absence, shown, ofKey } = records;
   return (
     <section className={styles["log"]} aria-label="Records of the log">
       <div className={styles["head"]}>
         <h3>Its log, in {placeOfKind(view.kinds.log)}</h3>
-        <PageButtons view={view} records={records} />
+        {followed.row !== null && (
+          <Toggle
+            label={`Only ${ellipsise(followed.row.key, 24)}`}
+            checked={ofKey !== null}
+            onChange={(isOn) => useOnlyKey.setState({ isOn })}
+          />
+        )}
+        {ofKey === null ? <PageButtons view={view} records={records} /> : <KeyCount {...ofKey} />}
         <span className={styles["quiet"]}>clock entry of {view.node}</span>
       </div>
-      <Problem className={styles["problem"]} text={shown.error} />
+      <Problem className={styles["problem"]} text={ofKey?.error ?? shown.error} />
       <RecordList {...list} />
       <div className={styles["links"]}>
         <output>

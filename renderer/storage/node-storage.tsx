@@ -19,6 +19,7 @@ import { RecordDetails } from "./record-details.tsx";
 import { StorageState } from "./storage-state.tsx";
 import styles from "./storage.module.css";
 import { StoredClock } from "./stored-clock.tsx";
+import { useOnlyKey } from "./use-key-records.ts";
 import { useRecords } from "./use-records.ts";
 import { useReplay } from "./use-replay.ts";
 import { useStorage, type Watched } from "./use-storage.ts";
@@ -72,13 +73,13 @@ function Contents({
 }: Props & Watched & { readonly view: NodeStorage }) {
   const obstacle = useRefusal("node.records") ?? (view.kinds.log === "memory" ? inMemory : null);
   const isReadable = obstacle === null;
-  const records = useRecords(view, isReadable);
+  const followed = useFollowed();
+  const records = useRecords(view, isReadable, useOnlyKey(({ isOn }) => isOn) ? followed.row : null);
   const { chosen, choose, pager } = records;
   const page = records.shown.page.records;
-  const followed = useFollowed();
   const [othersAfter, setOthersAfter] = useState<RowName>();
   const replay = useReplay(
-    { view, records: page, position: chosen?.position, subject: followed.row, othersAfter },
+    { view, records: records.listed, position: chosen?.position, subject: followed.row, othersAfter },
     isReadable,
   );
   const { isBroken, breakIt, onUndone } = useBreaking(node, () => {
@@ -94,7 +95,10 @@ function Contents({
           view={view}
           records={page}
           chosen={chosen && idOf(chosen)}
-          onPlace={(file, offset) => void pager.at(file, offset)}
+          onPlace={(file, offset) => {
+            useOnlyKey.setState({ isOn: false });
+            void pager.at(file, offset);
+          }}
           onRecord={choose}
         />
       )}

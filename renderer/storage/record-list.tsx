@@ -33,11 +33,13 @@ function useRestarts(view: NodeStorage) {
 
 /** A page of records. One line can be reached with Tab, and the others with the arrow keys. */
 export function RecordList({ view, records, replayed, followed }: ListProps) {
-  const { shown, chosen, choose } = records;
+  const { shown, listed, chosen, choose, ofKey } = records;
   const [list, size] = useSize<HTMLUListElement>();
   const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());
   const { restarts, selected } = useRestarts(view);
-  const lines = linesOf(view, shown.page.records, chosen, toggled, restarts);
+  // All records of a key are in sight, also those that a snapshot covers.
+  const folds = ofKey === null ? toggled : new Map([["snapshot", true], ...toggled]);
+  const lines = linesOf(view, listed, chosen, folds, restarts);
   // The chosen restart stays in sight until the user chooses a record.
   const wantedRule = records.isUsersChoice
     ? undefined
@@ -50,9 +52,9 @@ export function RecordList({ view, records, replayed, followed }: ListProps) {
         : line.snapshot === undefined && wasReplayed(restarts, line.records[0]!);
   const stops = lines.filter(takesFocus);
   const onKeyDown = useListKeys(list, view, records, stops);
-  const reached = chosen === null ? stops.at(-1)?.id : idOf(chosen);
+  const reached = chosen !== null && listed.includes(chosen) ? idOf(chosen) : stops.at(-1)?.id;
   const [{ follows }, hasChosen] = [shown, chosen !== null];
-  const newest = follows ? shown.page.records.at(-1) : undefined;
+  const newest = follows ? listed.at(-1) : undefined;
 
   useLayoutEffect(() => {
     if (size === null || reached === undefined) return;

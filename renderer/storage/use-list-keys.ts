@@ -9,11 +9,13 @@ import type { Records } from "./use-records.ts";
 export const elementOf = (list: HTMLElement | null, id: string) =>
   list?.querySelector<HTMLElement>(`[data-line="${CSS.escape(id)}"]`);
 
+const ends: Readonly<Record<string, number>> = { Home: 0, PageUp: 0, End: -1, PageDown: -1 };
+
 /** `stops`: the lines that take the focus. */
 export function useListKeys(
   list: RefObject<HTMLElement | null>,
   view: NodeStorage,
-  { shown, pager, chosen, choose }: Records,
+  { shown, pager, chosen, choose, ofKey }: Records,
   stops: readonly Line[],
 ): (stroke: KeyboardEvent, line: Line) => void {
   const { records } = shown.page;
@@ -36,14 +38,18 @@ export function useListKeys(
   return (stroke, line) => {
     const { key } = stroke;
     const step = key === "ArrowDown" ? 1 : key === "ArrowUp" ? -1 : 0;
-    const next = step === 0 ? undefined : stops[stops.indexOf(line) + step];
+    // The records of one key are a single page.
+    const end = ofKey === null ? undefined : ends[key];
+    const next =
+      end !== undefined ? stops.at(end) : step === 0 ? undefined : stops[stops.indexOf(line) + step];
     if (next !== undefined) {
       if (next.kind === "record") choose(next.record);
       elementOf(list.current, next.id)?.focus();
     } else if (step === -1 || key === "PageUp") {
-      if (hasOlder(shown, view)) turn("older", -1);
+      if (ofKey !== null) ofKey.showOlder?.();
+      else if (hasOlder(shown, view)) turn("older", -1);
     } else if (step === 1 || key === "PageDown") {
-      if (hasNewer(shown, view)) turn("newer", 0);
+      if (ofKey === null && hasNewer(shown, view)) turn("newer", 0);
     } else if (key === "Home") turn("toStart", 0);
     else if (key === "End") turn("toEnd", -1);
     else return;

@@ -1,6 +1,7 @@
 /** The visible page of a node's log, and the record that the user, the subject or the time cursor has chosen. */
 import { useCallback, useEffect, useState } from "react";
 import type { CommandParams } from "../../shared/contract/contract.ts";
+import type { RowName } from "../../shared/contract/log-contents.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import type { NodeStorage, RecordView } from "../../shared/contract/storage.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
@@ -10,11 +11,15 @@ import { callLab, untilIndexed } from "./lab-calls.ts";
 import { firstShown, RecordPager, type Shown } from "./pager.ts";
 import type { FetchRecords } from "./pages.ts";
 import { wantedRecord } from "./subject.ts";
+import { type KeyRecords, useKeyRecords } from "./use-key-records.ts";
 
 export interface Records {
   readonly shown: Shown;
   readonly pager: RecordPager;
-  /** Always one of the page. */
+  /** While only one key is shown, its records are listed in place of the page. */
+  readonly ofKey: KeyRecords | null;
+  readonly listed: readonly RecordView[];
+  /** One of the listed records, or else of the page. */
   readonly chosen: RecordView | null;
   /** False while the subject, the selection or the time cursor decides. */
   readonly isUsersChoice: boolean;
@@ -52,8 +57,9 @@ function useRestingCursor(): TimeMs | null {
 }
 
 /** Another node needs a new instance. */
-export function useRecords(view: NodeStorage, isReadable: boolean): Records {
+export function useRecords(view: NodeStorage, isReadable: boolean, only: RowName | null): Records {
   const { node } = view;
+  const ofKey = useKeyRecords(view, isReadable ? only : null);
   const [shown, setShown] = useState<Shown>(firstShown);
   const [pager] = useState(() => new RecordPager((file) => recordsOf(node, file), setShown));
   const [choice, setChoice] = useState<{
@@ -108,12 +114,18 @@ export function useRecords(view: NodeStorage, isReadable: boolean): Records {
   const choose = useCallback(
     (record: RecordView | null) => {
       pager.stay();
+      // The other parts of the view describe the page, and it is listed again when all keys are.
+      if (record !== null && only !== null) void pager.around(record);
       setChoice({ isUsers: true, ...(record !== null && { id: idOf(record) }) });
     },
-    [pager],
+    [pager, only],
   );
-  const chosen = shown.page.records.find((record) => idOf(record) === choice.id) ?? null;
+  const listed = ofKey?.records ?? shown.page.records;
+  const isChosen = (record: RecordView) => idOf(record) === choice.id;
+  const chosen = listed.find(isChosen) ?? shown.page.records.find(isChosen) ?? null;
   return {
+    ofKey,
+    listed,
     shown,
     pager,
     chosen,

@@ -26,6 +26,7 @@ type Optional =
   | "scale"
   | "anchor"
   | "seenBy"
+  | "followed"
   | "annotations"
   | "unfolding";
 
@@ -155,6 +156,7 @@ function inputOf(props: Given): EngineInput {
     matches,
     anchor: props.anchor ?? null,
     seenBy: props.seenBy ?? null,
+    followed: props.followed ?? null,
     annotations: props.annotations ?? noAnnotations,
   };
 }
@@ -208,6 +210,7 @@ function handleOf(
     },
     laneOrder: () => engine.current?.stack.order ?? [],
     focus: () => overlay.current?.focus(),
+    toneOf: ({ id }) => latest.current.followed?.marks.get(id),
     clockOf: (event) => engine.current?.countedClock(event) ?? null,
   };
 }

@@ -353,6 +353,7 @@ export class Engine {
       ticks,
       lanes: this.#lanes,
       isWhole: this.#input.filter.membership,
+      followed: this.#input.followed,
       clocksFrom: this.#input.clocksFrom,
       countedOf: (event) => this.countedClock(event),
     };

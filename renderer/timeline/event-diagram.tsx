@@ -16,6 +16,7 @@ import { useSeenClock } from "./shown.ts";
 import { Legend } from "./legend.tsx";
 import styles from "./timeline.module.css";
 import type { TimelineHandle, TimelineTarget } from "./types.ts";
+import { useEventTones } from "./use-event-tones.ts";
 import { useScale } from "./navigation/use-scale.ts";
 import { useTokens } from "./paint/use-tokens.ts";
 
@@ -84,6 +85,7 @@ export function EventDiagram(props: LevelProps) {
   const { isUnread, onLook } = useUnread();
   const density = useDensity();
   const axis = useShownAxis();
+  const followed = useEventTones();
   return (
     <>
       <Diagram
@@ -106,6 +108,7 @@ export function EventDiagram(props: LevelProps) {
         anchor={state.anchor}
         annotations={annotations}
         filter={filter}
+        followed={followed}
         selection={selection}
         onSelect={state.select}
         cursor={state.cursor}
@@ -118,7 +121,7 @@ export function EventDiagram(props: LevelProps) {
           strip above.
         </p>
       )}
-      <Legend />
+      <Legend followed={followed?.key} />
       {!isPerspective && selection?.kind === "event" && eventLog.event(selection.id)?.node !== labLane && (
         <ConeKey />
       )}

@@ -50,7 +50,7 @@ export function EventHeader(
         {failureOf(event) !== null && <FailedSign />}
         {title ?? (
           <>
-            <Sign op={event.op} size="1.05em" /> {shortName(event, eventLog)}
+            <Sign op={event.op} size="1.05em" /> {shortName(event, eventLog, event.key)}
             <span className={styles["type"]}>
               {!readerOf(eventLog).seesInside
                 ? event.type.replace("receive", "delivered")

@@ -5,7 +5,8 @@ import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
 import { fieldOf, typed } from "../../shared/events/typed.ts";
 import { stepText } from "../base/format.ts";
 import { faultFlag } from "../../shared/faults/table.ts";
-import { smallerSide } from "../../shared/trace/faults/network.ts";
+import { oncePer } from "../../shared/memoise.ts";
+import { faultNameOf } from "../../shared/pictures/story/faults.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { labNotes } from "../../shared/events/names.ts";
 import { duration } from "../../shared/text/time.ts";
@@ -52,7 +53,7 @@ const unflagged = new Set([
 
 /** The visible actions of the lab. The end of a process has a flag only when nobody ended it on purpose. */
 export function flagsOf(input: Stretch): Flag[] {
-  const { bands, eventLog, now, radius, tracks, view } = input;
+  const { eventLog, now, radius, tracks, view } = input;
   const from = tracks.timeAt(view.from);
   const to = Math.min(now, tracks.timeAt(view.to));
   const [lane] = eventLog.lanes;
@@ -70,28 +71,37 @@ export function flagsOf(input: Stretch): Flag[] {
       // The text of a scenario's step also describes its actions.
       if (same.event.name === "step" && event.name !== "step") continue;
       if (same.event.name !== "step" && event.name === "step") {
-        flags[flags.length - 1] = { ...same, event, text: flagText(event, bands), more: 0 };
+        flags[flags.length - 1] = { ...same, event, text: flagText(event, input), more: 0 };
         continue;
       }
-      const label = event.name === "note" ? { event, text: flagText(event, bands) } : {};
+      const label = event.name === "note" ? { event, text: flagText(event, input) } : {};
       flags[flags.length - 1] = { ...same, ...label, more: same.more + 1 };
-    } else flags.push({ x, event, text: flagText(event, bands), more: 0 });
+    } else flags.push({ x, event, text: flagText(event, input), more: 0 });
   }
   return flags;
 }
 
-function flagText(event: RecordedEvent, bands: readonly Band[]): string {
+/** The texts hold as long as the bands do, and each frame needs them. */
+const knownTexts = oncePer((_bands: readonly Band[]) => new WeakMap<RecordedEvent, string>());
+
+/** A fault has the name that the story gives it. */
+function flagText(event: RecordedEvent, { eventLog, bands }: Stretch): string {
+  const known = knownTexts(bands);
+  if (!known.has(event)) known.set(event, faultNameOf(eventLog, bands, event) ?? actText(event));
+  return known.get(event)!;
+}
+
+function actText(event: RecordedEvent): string {
   const node = fieldOf(event, "node") ?? "";
   const { name, detail } = typed(event);
-  if (isExit(event)) return `${node} ended by itself`;
+  if (isExit(event)) return `${node} crashed`;
   switch (name) {
-    case "partition": {
-      const band = bands.find((candidate) => candidate.event === event.id);
-      const groups = band?.kind === "partition" ? band.groups : [];
-      const side = smallerSide(groups);
-      if (side === null) return "network cut";
-      return `${side.length > 3 ? `${side.length} nodes` : side.join(", ")} cut off`;
-    }
+    case "kill":
+      return `${node} killed`;
+    case "resume":
+      return `${node} resumed`;
+    case "heal":
+      return "healed";
     case "step":
       return stepText(event.detail);
     case "pace":

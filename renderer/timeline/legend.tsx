@@ -8,8 +8,8 @@ import { Sign } from "../base/ui/sign.tsx";
 import styles from "./timeline.module.css";
 
 const meanings: Readonly<Record<EventOperation, string>> = {
-  put: "put",
-  get: "get",
+  put: "write",
+  get: "read",
   delete: "delete",
   internal: "nodes among themselves",
   membership: "membership, idle heartbeats",
@@ -83,7 +83,7 @@ const ofBytes = (
 );
 
 /** Explains everything that is drawn on the timeline. A word in the corner opens it. */
-export function Legend() {
+export function Legend({ followed }: { readonly followed: string | undefined }) {
   const [isImport, seesInside] = [useLab(isImported), useSeesInside()];
   return (
     <details className={styles["key"]}>
@@ -91,6 +91,14 @@ export function Legend() {
       <div>
         {!isImport && <Signs />}
         <dl>
+          {followed !== undefined && (
+            <>
+              <dt>colour</dt>
+              <dd>
+                a value of {followed}, as in the story; other steps of requests are grey, except in histograms
+              </dd>
+            </>
+          )}
           {seesInside && (
             <>
               <dt>⟨2,0,1⟩</dt>

@@ -1,5 +1,6 @@
 /** The timeline at the chosen level of detail. The window's keys move it. */
-import { useEffect, useState } from "react";
+import { useEffect, useRef, useState } from "react";
+import type { TimeMs } from "../../shared/ids.ts";
 import { perspectiveCommand } from "../actions/perspective.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { registerCommands } from "../base/commands.ts";
@@ -41,6 +42,8 @@ function waitsForOf({ connected, loading }: LabStore): string | null {
 
 /** Another level of detail shows the selection or the chosen span, or else the time that the level before it showed. */
 function useSamePlace(): void {
+  /** The end of the story, if it followed the present when it was left. */
+  const leftAt = useRef<TimeMs | undefined>(undefined);
   useEffect(
     () =>
       labStore.subscribe((now, before) => {
@@ -49,14 +52,19 @@ function useSamePlace(): void {
           handle.current?.shownSpan(),
           document.activeElement?.closest("[data-timeline]") != null,
         ];
+        const end = leftAt.current;
+        leftAt.current = before.detail === "story" && before.following ? span?.to : undefined;
+        // A finer level stops following in order to show the story's time. The way back undoes that.
+        const resumes = end !== undefined && span != null && span.from <= end && end <= span.to;
         requestAnimationFrame(() => {
-          const { selection, marked, subject, following, lab } = labStore.getState();
+          const { selection, marked, subject, following, lab, cursor, follow } = labStore.getState();
           // The present of the story is its latest requests, and so is that of a finer level under load.
           const keepsPresent =
             following && now.mode.kind === "live" && (now.detail === "story" || lab?.load.running);
           if (selection?.kind === "event") handle.current?.showSelected(selection.id);
           else if (subject?.span) handle.current?.showSpan(subject.span.from, subject.span.to);
           else if (marked.size > 0) handle.current?.showAll(marked);
+          else if (resumes && cursor === null && now.mode.kind === "live") follow(true);
           else if (span != null && span.from < span.to && !keepsPresent)
             handle.current?.showSpan(span.from, span.to);
           if (hadFocus) handle.current?.focus();

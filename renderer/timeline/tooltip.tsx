@@ -8,6 +8,7 @@ import { ClockLabel } from "./clock-label.tsx";
 import { mixOf } from "./clusters.ts";
 import { sentenceOf } from "../../shared/trace/words/sentences.ts";
 import { isTimed } from "../../shared/trace/imported/times.ts";
+import { verbOf } from "../../shared/trace/keys/requests.ts";
 import { eventUnder, type Hit } from "./navigation/hit.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import { elapsed } from "../base/format.ts";
@@ -53,7 +54,7 @@ export function Tooltip({ ref, eventLog, causality, countedOf }: TooltipProps) {
         <p className={styles["mix"]}>
           {mixOf(mark.track, mark.start, mark.end).map(([op, of]) => (
             <span key={op}>
-              <Sign op={op} /> {of} {op}
+              <Sign op={op} /> {of} {verbOf(op)}
             </span>
           ))}
         </p>

@@ -1,6 +1,8 @@
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { Annotations } from "../../shared/contract/annotations.ts";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
+import type { EventTones } from "../../shared/pictures/story/event-tones.ts";
+import type { ValueTone } from "../../shared/pictures/story/tones.ts";
 import type { Causality } from "../../shared/trace/order/causality.ts";
 import type { Density } from "../../shared/trace/state/density.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
@@ -66,6 +68,8 @@ export interface TimelineHandle {
   focus(): void;
   /** The clock that the timeline shows for an event; null when it shows none. */
   clockOf(event: RecordedEvent): VectorClock | null;
+  /** The colour of the value of an event. Only the finer levels tell it. */
+  toneOf?(event: RecordedEvent): ValueTone | undefined;
   /** The span that was chosen with Shift and drag; null when there is none. */
   chosenSpan(): { readonly from: TimeMs; readonly to: TimeMs } | null;
   /** Only the story has one, as soon as it has a size. */
@@ -111,6 +115,8 @@ export interface EngineInput {
   /** How waits are drawn on the axis of time. */
   readonly scale: Scale;
   readonly filter: TimelineFilter;
+  /** The key that the views follow, with the colours of its values. */
+  readonly followed: EventTones | null;
   readonly selection: TimelineSelection | null;
   /** The node whose causal past at the cursor is drawn, in place of the cone of the selection. */
   readonly seenBy: NodeId | null;

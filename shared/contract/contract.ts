@@ -266,6 +266,8 @@ export const commandSchemas = {
       .optional(),
     /** Finds the newest record of any key at a past moment instead: by its time, and the node's own clock entry then. */
     until: z.object({ at: z.number(), counter: z.number().int() }).optional(),
+    /** Also lists the key's newest records, at most so many, and counts them all. Hints count too. */
+    limit: z.number().int().min(1).max(1_000).optional(),
   }),
   /** Causes a fault of a running node's disk. "heal" ends all faults. A power cut cannot be undone. */
   "disk.fault": z.object({ node: nodeIdSchema, fault: liveDiskFaultSchema }),

@@ -65,6 +65,9 @@ export interface FoundRecord {
   readonly kind: "found";
   /** Null when the log has no such record. */
   readonly place: { readonly file: string; readonly offset: number; readonly ordinal: number } | null;
+  /** With `limit`: the key's newest records in the order of the log, and the number of all its records. */
+  readonly places?: readonly { readonly file: string; readonly offset: number; readonly ordinal: number }[];
+  readonly count?: number;
 }
 
 export const strongScope = "strong";

@@ -138,7 +138,7 @@ export const processFaults = {
       events: {
         restart: {
           sentence: (node, { clock }) => `The lab restarted ${withClock(node, clock)}.`,
-          flag: (node, { clock }) => `restart ${withClock(node, clock)}`,
+          flag: (node, { clock }) => withClock(`${node} restarted`, clock),
         },
       },
     },
@@ -148,7 +148,7 @@ export const processFaults = {
     family: null,
     commands: ["node.add"],
     isOperation: true,
-    describe: (node) => `add ${node}`,
+    describe: (node) => `${node} joins`,
     undo: (node) => ({ name: "remove", value: node }) as const,
     offer: (node) => ({
       label: `Remove ${node}`,
@@ -173,7 +173,7 @@ export const processFaults = {
     events: {
       "node-removed": {
         sentence: (node) => `The lab removed ${node}.`,
-        flag: (node) => `remove ${node}`,
+        flag: (node) => `${node} removed`,
         movesKeys: true,
         isMomentary: true,
       },

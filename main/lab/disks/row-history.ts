@@ -14,6 +14,7 @@ import {
   type RowName,
   stepMsMax,
   type StoredValue,
+  strongScope,
 } from "../../../shared/contract/log-contents.ts";
 import type { RecordView } from "../../../shared/contract/storage.ts";
 import type { Position } from "../../../shared/node/tables/types.ts";
@@ -45,6 +46,10 @@ interface Span {
 
 type Place = NonNullable<FoundRecord["place"]>;
 
+/** A strong key and an eventual key of the same name are two keys. */
+const ofKey = `FROM changes WHERE key = :key AND (scope = '${strongScope}') = (:scope = '${strongScope}')
+  AND position >= :first AND file IS NOT NULL`;
+
 function prepare(database: Database.Database) {
   database.exec(schema);
   return {
@@ -62,6 +67,10 @@ function prepare(database: Database.Database) {
       `SELECT file, offset, ordinal FROM changes WHERE key = ? AND scope = ? AND position >= ? AND file IS NOT NULL
        ORDER BY position DESC, ordinal DESC LIMIT 1`,
     ),
+    listed: database.prepare<unknown[], Place>(
+      `SELECT file, offset, ordinal ${ofKey} ORDER BY position DESC, ordinal DESC LIMIT :limit`,
+    ),
+    counted: database.prepare<unknown[], { count: number }>(`SELECT count(*) AS count ${ofKey}`),
     // A record is written a little after its step. Its clock entry alone is not enough, because a clock can be lost.
     until: database.prepare<unknown[], Place>(
       `SELECT file, offset, ordinal FROM changes
@@ -164,12 +173,15 @@ export class RowHistory {
     };
   }
 
-  find({ key, scope = "", step, until }: CommandParams<"node.findRecord">): FoundRecord {
+  find({ key, scope = "", step, until, limit }: CommandParams<"node.findRecord">): FoundRecord {
     if (until !== undefined)
       return { kind: "found", place: this.#sql.until.get({ ...until, first: this.first }) ?? null };
     const place =
       step === undefined ? this.#sql.newest.get(key, scope, this.first) : this.#placeOfStep(key, step);
-    return { kind: "found", place: place ?? null };
+    if (limit === undefined) return { kind: "found", place: place ?? null };
+    const wanted = { key, scope, first: this.first };
+    const places = this.#sql.listed.all({ ...wanted, limit }).toReversed();
+    return { kind: "found", place: place ?? null, places, count: this.#sql.counted.get(wanted)!.count };
   }
 
   close(): void {

@@ -102,7 +102,8 @@ export class StorageReader {
 
   async find(params: CommandParams<"node.findRecord">): Promise<CommandResults["node.findRecord"] | null> {
     const answer = await this.ask((history) => history.find(params));
-    if (answer?.kind !== "indexing") return answer;
+    // The end of the log alone would give a list that is too short.
+    if (answer?.kind !== "indexing" || params.limit !== undefined) return answer;
     const recent = await this.ask((history) => history.find(params), "end");
     return recent?.kind === "found" && recent.place !== null ? recent : answer;
   }

@@ -154,6 +154,7 @@ export class OpenSessions implements Readings {
       unfolding: false,
       following: true,
       subject: null,
+      followsLoad: false,
       selection: null,
       seenBy: null,
       anchor: null,

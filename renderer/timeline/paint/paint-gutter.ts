@@ -1,5 +1,6 @@
 /** Paints the names of the lanes with their pins, groups and states, and the scroll bar. */
 import { isOrderly } from "../../../shared/trace/faults/processes.ts";
+import { endLabel } from "../../../shared/pictures/story/down-faults.ts";
 import { nodeTone } from "../../../shared/pictures/story/tones.ts";
 import { abbreviate } from "../../../shared/text/abbreviate.ts";
 import { partitionIn, type Row, scrollBarPx } from "../lanes/layout.ts";
@@ -135,7 +136,7 @@ function paintOpinion(picture: Picture, row: Row): void {
 
 /** Writes the state of a node below its name, at the right end of the view, unless it is simply running. */
 function paintStatus(
-  { bands, ctx, now, tokens, tracks, view }: Picture,
+  { bands, ctx, eventLog, now, tokens, tracks, view }: Picture,
   node: string,
   y: number,
   limit: number,
@@ -158,5 +159,5 @@ function paintStatus(
       : word === "not recorded" || isOrderly(word)
         ? tokens.left
         : tokens.dead;
-  ctx.fillText(word, tokens.size * 1.9, y);
+  ctx.fillText(state.kind === "down" ? endLabel(eventLog, state) : word, tokens.size * 1.9, y);
 }

@@ -2,13 +2,11 @@
  * Writes text beside events if there is room: the name above, and the clock below with its changed counters in bold.
  */
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
-import type { NodeId } from "../../../shared/ids.ts";
-import { text } from "../../../shared/events/detail.ts";
+import type { Key, NodeId } from "../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { failureOf, isExtraEnd, isWritten } from "../../../shared/trace/imported/imported.ts";
 import { isPresent, isRestated } from "../../../shared/trace/state/present.ts";
 import { isRequest } from "../../../shared/trace/clients/requests.ts";
-import { valuesFound } from "../../../shared/trace/words/sentences.ts";
 import { detailOf, fieldOf } from "../../../shared/events/typed.ts";
 import { prepareHalo } from "./canvas.ts";
 import type { FaultStrip } from "./paint-faults.ts";
@@ -23,8 +21,9 @@ import type { Picture } from "./picture.ts";
 import { readerFor, readerOf } from "../../../shared/kinds/readers.ts";
 import { ellipsise } from "../../../shared/text/abbreviate.ts";
 import { keyOutcome } from "../../../shared/trace/keys/requests.ts";
-import { formatRequest } from "../../../shared/trace/clients/operation-words.ts";
-import { asLabel } from "../../../shared/trace/words/words.ts";
+import { outcomeLabel, requestLabel, shortenerOf } from "../../../shared/pictures/story/labels.ts";
+import { withConsistency } from "../../../shared/pictures/story/consistency.ts";
+import { eventsOfRequest } from "../../../shared/trace/search/subjects.ts";
 
 export interface ClockPart {
   readonly text: string;
@@ -61,24 +60,29 @@ const textMax = 24;
 const writtenMax = 48;
 
 /**
- * The short name of an event. A request of a client is named by its operation, its reply by the values found, a message
- * by its kind, and an event of the lessons' application by its text or number.
+ * The short name of an event. A client's request and its reply have the words of the story, which leave out the
+ * `followed` key. A message is named by its kind, and an event of the lessons' application by its text or number.
  */
-export function shortName(event: RecordedEvent, eventLog?: EventLog): string {
+export function shortName(event: RecordedEvent, eventLog?: EventLog, followed?: Key | null): string {
   const { name, op, key } = event;
   const reader = eventLog ? readerOf(eventLog) : readerFor(null);
   if (op !== "lab" && eventLog !== undefined && reader.words !== undefined)
     return shortened(reader.words(eventLog, event, textMax) ?? name, writtenMax);
   if (isWritten(event)) return shortened(writtenText(event), writtenMax);
   if (isPresent(event) || isRestated(event)) return "state for the lab";
-  if (name === "request" && key !== undefined) {
-    const value = op === "put" ? text(detailOf(event, "request").value) : null;
-    return formatRequest({ f: op, key, input: value === null ? undefined : shortened(value) }, asLabel);
+  const shorten = eventLog && shortenerOf(eventLog);
+  const wordsOf = (request: RecordedEvent): string => {
+    const words = requestLabel(request, key !== followed, shorten);
+    return eventLog === undefined ? words : withConsistency(eventLog, request, words);
+  };
+  if (name === "raft-request" || (name === "request" && key !== undefined)) return wordsOf(event);
+  if (name === "reply" && key !== undefined) {
+    const asked = eventLog && event.request && eventsOfRequest(eventLog, event.request).find(isRequest);
+    return `${wordsOf(asked ?? event)}: ${outcomeLabel(event, shorten)}`;
   }
   if (detailOf(event, "reply").error !== undefined) return `reply ✕ ${keyOutcome(event)}`;
   const own = reader.label(event);
   if (own !== null) return own;
-  if (valuesFound(event) !== null) return `reply ${keyOutcome(event, (all) => shortened(all.join(" | ")))}`;
   const said = fieldOf(event, "text") ?? detailOf(event, "minted").id;
   if (said === undefined || op === "lab") return name;
   return name === "event" || isRequest(event) ? shortened(said) : `${name} ${shortened(said)}`;
@@ -212,8 +216,8 @@ class Shelves {
     this.#clear = clear;
     this.#height = picture.tokens.size * 1.12;
     const shelves = (room - clear) / this.#height;
-    // If there is not enough room for a whole row, one row may reach into the next lane.
-    const count = shelves > 0.65 ? Math.max(1, Math.min(3, Math.floor(shelves))) : 0;
+    // If there is not enough room for a whole row, one row may reach into the next lane. Names may reach further than clocks.
+    const count = shelves > (side === -1 ? 0.35 : 0.65) ? Math.max(1, Math.min(3, Math.floor(shelves))) : 0;
     this.#shelves = Array.from({ length: count }, () => []);
   }
 
@@ -271,7 +275,7 @@ function nameLabel(picture: Picture, mark: Dot, event: RecordedEvent): Label {
       ? event.name
       : id !== undefined && !isWritten(event)
         ? shortened(id)
-        : shortName(event, picture.eventLog);
+        : shortName(event, picture.eventLog, picture.followed?.key);
   const failure = failureOf(event);
   const name = failure === null ? said : `${said}, ${shortened(describeFailure(failure), writtenMax)}`;
   ctx.font = `550 ${smallOf(picture)}px ${tokens.font}`;

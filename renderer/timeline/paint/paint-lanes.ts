@@ -4,6 +4,7 @@
  */
 import { type Gap, gapLabels } from "../../../shared/trace/gaps.ts";
 import { isOrderly } from "../../../shared/trace/faults/processes.ts";
+import { endLabel } from "../../../shared/pictures/story/down-faults.ts";
 import type { NodeId } from "../../../shared/ids.ts";
 import type { Band } from "../../../shared/trace/faults/bands.ts";
 import type { MemberStatus } from "../../../shared/events/names.ts";
@@ -246,7 +247,7 @@ function paintDown(picture: Picture, row: Row, band: DownBand, [left, right]: Sp
   const x = isViolent ? start + r * 2.8 : start + r * 0.6;
   // The next event stands at the end.
   const end = right - picture.radius;
-  caption(picture, row, band.how, [x, end], isViolent ? tokens.dead : tokens.left);
+  caption(picture, row, endLabel(picture.eventLog, band), [x, end], isViolent ? tokens.dead : tokens.left);
 }
 
 const clockLabels = {

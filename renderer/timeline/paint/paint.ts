@@ -1,5 +1,6 @@
 /** Paints a scene: first the lanes and everything that lasts, then messages, then events, and the frame last. */
-import { clipTo, fillRect, setStroke, type Pen } from "./canvas.ts";
+import { clipTo, fillRect, setStroke } from "./canvas.ts";
+import { arrowColour, markColour } from "./colours.ts";
 import { paintColumns, paintUnreadParts } from "./paint-columns.ts";
 import { paintCuts } from "./paint-cuts.ts";
 import { faultStripsOf, paintFaultStrips } from "./paint-faults.ts";
@@ -65,7 +66,8 @@ function paintEnds({ ctx, ends, layout, tokens }: Picture): void {
   }
 }
 
-function paintArrows({ ctx, scene, tokens, radius, selection }: Picture): void {
+function paintArrows(picture: Picture): void {
+  const { ctx, scene, tokens, radius, selection } = picture;
   const crowd = Math.max(0.32, 0.8 - scene.arrows.length / 900);
   for (const arrow of scene.arrows) {
     const isTouched =
@@ -76,18 +78,19 @@ function paintArrows({ ctx, scene, tokens, radius, selection }: Picture): void {
     ctx.lineWidth = tokens.stroke * (isTouched ? 1.9 : isCone ? 1.15 : 0.85);
     // Lines of one pixel are the cheapest, and keep a crowd readable.
     if (!scene.hasLabels && !isTouched) ctx.lineWidth = 1;
-    paintArrow({ ctx, tokens }, arrow, radius, radius * (scene.arrows.length <= 20 ? 2 : 1.25));
+    paintArrow(picture, arrow, radius, radius * (scene.arrows.length <= 20 ? 2 : 1.25));
   }
   ctx.globalAlpha = 1;
   ctx.setLineDash([]);
 }
 
-function paintArrow({ ctx, tokens }: Pen, arrow: Arrow, radius: number, headPx: number): void {
+function paintArrow(picture: Picture, arrow: Arrow, radius: number, headPx: number): void {
+  const { ctx, tokens } = picture;
   const { x1, y1, x2, y2, kind } = arrow;
   const length = Math.hypot(x2 - x1, y2 - y1);
   const tip = kind === "lost" || kind === "open" ? 0 : radius * 1.05;
   if (length < 2 && y1 === y2) return;
-  ctx.strokeStyle = ctx.fillStyle = arrow.isMarked ? tokens.accent : tokens[arrow.op];
+  ctx.strokeStyle = ctx.fillStyle = arrow.isMarked ? tokens.accent : arrowColour(picture, arrow);
   const isDashed = kind === "again" || guessedMessage(arrow.event) !== null;
   ctx.setLineDash(isDashed ? [radius, radius * 0.7] : kind === "open" ? [2, 3] : []);
   // A message that a node sent to itself is an arc, which arrives from above.
@@ -115,7 +118,10 @@ function paintArrow({ ctx, tokens }: Pen, arrow: Arrow, radius: number, headPx: 
 
 function paintMarks(picture: Picture): void {
   const { ctx, scene, tokens, radius } = picture;
-  const groups = Map.groupBy(scene.marks, ({ op, standing }) => `${op} ${standing === "concurrent"}`);
+  const groups = Map.groupBy(
+    scene.marks,
+    (mark) => `${markColour(picture, mark)} ${mark.standing === "concurrent"}`,
+  );
   for (const group of groups.values()) paintGroup(picture, group);
   for (const mark of scene.marks) {
     if (scene.hasLabels && (mark.standing === "past" || mark.standing === "future")) paintEdge(picture, mark);
@@ -127,8 +133,9 @@ function paintMarks(picture: Picture): void {
 }
 
 /** Paints marks with the same colour and style. Many small paths are filled much faster than one that spans the view. */
-function paintGroup({ ctx, tokens, radius, scene }: Picture, group: readonly Dot[]): void {
-  const colour = tokens[group[0]!.op];
+function paintGroup(picture: Picture, group: readonly Dot[]): void {
+  const { ctx, tokens, radius, scene } = picture;
+  const colour = markColour(picture, group[0]!);
   const isDotted = group[0]!.standing === "concurrent";
   ctx.globalAlpha = isDotted ? 0.15 : 0.38;
   ctx.fillStyle = colour;

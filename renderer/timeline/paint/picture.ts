@@ -1,6 +1,7 @@
 /** What every painter of the timeline gets: the pen, the layout and the scene. */
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
+import type { EventTones } from "../../../shared/pictures/story/event-tones.ts";
 import type { Band } from "../../../shared/trace/faults/bands.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
@@ -35,6 +36,7 @@ export interface Picture extends Pen {
   readonly radius: number;
   readonly selection: TimelineSelection | null;
   readonly lanes: readonly NodeId[];
+  readonly followed: EventTones | null;
   /** True at the finest level of detail, which has all clocks and all beliefs. */
   readonly isWhole: boolean;
   /** The moment from which clocks are counted, if a person has set one. */

@@ -1,5 +1,10 @@
 /** The style values that a canvas needs, read from the custom properties of the theme. */
-import { type NodeTone, nodeTones } from "../../../shared/pictures/story/tones.ts";
+import {
+  allValueTones,
+  type NodeTone,
+  nodeTones,
+  type ValueTone,
+} from "../../../shared/pictures/story/tones.ts";
 
 export type TimelineTokens = Readonly<ReturnType<typeof readTokens>>;
 
@@ -34,6 +39,9 @@ export function readTokens(element: Element) {
     cut: of("cut"),
     nodes: Object.fromEntries(nodeTones.map((tone) => [tone, of(tone)])) as Readonly<
       Record<NodeTone, string>
+    >,
+    values: Object.fromEntries(allValueTones.map((tone) => [tone, of(tone)])) as Readonly<
+      Record<ValueTone, string>
     >,
     font: of("font") || "sans-serif",
     mono: of("mono") || "monospace",

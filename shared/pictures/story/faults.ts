@@ -1,4 +1,6 @@
 /** The faults of a story, each with its words and the moments at which it begins and ends. */
+import type { RecordedEvent } from "../../events/event.ts";
+import { togetherMs } from "../../trace/faults/network.ts";
 import type { NodeId } from "../../ids.ts";
 import type { Band } from "../../trace/faults/bands.ts";
 import { diskLabel, faultLabel } from "../../trace/faults/labels.ts";
@@ -20,11 +22,30 @@ export type OwnFaults = (
   bandsOf: (fault: TimedFault) => readonly Band[],
 ) => readonly TimedFault[];
 
+type Extent = Pick<Chosen, "bands" | "from" | "to" | "showsOrders">;
+
 export function faultsOf(
   eventLog: EventLog,
   chosen: Chosen,
   reword: OwnFaults | undefined,
 ): readonly TimedFault[] {
+  const { all, bandsOf } = usualFaults(eventLog, chosen);
+  return reword?.(eventLog, chosen, all, bandsOf) ?? all;
+}
+
+/** The story's name for the fault that an act of the lab begins, with its node. Null when it begins none. */
+export function faultNameOf(eventLog: EventLog, all: readonly Band[], act: RecordedEvent): string | null {
+  const [from, to] = [act.at, act.at + togetherMs];
+  const bands = all.filter((band) => band.from <= to && (band.to ?? Infinity) >= from);
+  const { fault } =
+    usualFaults(eventLog, { bands, from, to, showsOrders: true }).all.find(
+      (each) => each.fault.event === act.id,
+    ) ?? {};
+  if (fault === undefined) return null;
+  return "node" in fault && fault.kind !== "link" ? `${fault.node} ${fault.text}` : fault.text;
+}
+
+function usualFaults(eventLog: EventLog, chosen: Extent) {
   const acts = linkActs(chosen.bands);
   const ofLinks = acts.map((links) => linkFault(eventLog, links, chosen.to));
   const all = [
@@ -35,10 +56,10 @@ export function faultsOf(
   ];
   const bandsOf = (each: TimedFault) =>
     acts[ofLinks.indexOf(each)] ?? chosen.bands.filter(({ event }) => event === each.fault.event);
-  return reword?.(eventLog, chosen, all, bandsOf) ?? all;
+  return { all, bandsOf };
 }
 
-function ofBand(eventLog: EventLog, band: Band, { to }: Chosen): TimedFault[] {
+function ofBand(eventLog: EventLog, band: Band, { to }: Extent): TimedFault[] {
   if (band.kind === "partition") return partitionFaults(eventLog, band, to);
   if (band.kind === "down") return downFaults(eventLog, band, to);
   if (band.kind === "link" || band.kind === "restart") return [];
@@ -69,7 +90,7 @@ function settingOf(fault: Fault, event: number): TimedFault["fault"] | null {
 const nameOf = (fault: Fault): string => (fault.kind === "rule" ? fault.name : null) ?? faultLabel(fault);
 
 /** The faults of disks and wall clocks, and the rules for messages. */
-function settingsOf(eventLog: EventLog, { from, to, showsOrders = false }: Chosen): TimedFault[] {
+function settingsOf(eventLog: EventLog, { from, to, showsOrders = false }: Extent): TimedFault[] {
   const periods = periodsOf(faultIntervals(eventLog).filter(isSetting)).filter(
     (period) => period.from.at <= to,
   );

@@ -19,7 +19,8 @@ export type NodeTone = (typeof nodeTones)[number];
 
 const newTones = ["value-1", "value-2", "value-3", "value-4"] as const;
 /** Only the labels of algorithms, and versions by hand, use more than four. */
-export type ValueTone = (typeof newTones)[number] | "value-5" | "value-6" | "value-old" | "danger";
+export const allValueTones = [...newTones, "value-5", "value-6", "value-old", "danger"] as const;
+export type ValueTone = (typeof allValueTones)[number];
 
 /** A name that ends in a number keeps its colour when other nodes come and go. Others go by their place in `lanes`. */
 export function nodeTone(node: string, lanes: readonly string[]): NodeTone {

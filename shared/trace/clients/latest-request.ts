@@ -12,10 +12,11 @@ import { noSubject, type Subject } from "../search/subject.ts";
 import { eventsOfRequest } from "../search/subjects.ts";
 import { detailOf } from "../../events/typed.ts";
 
-const arrives = ({ name, type, key }: RecordedEvent): boolean =>
+/** Whether a request for a key arrives at its first node. */
+export const arrives = ({ name, type, key }: RecordedEvent): boolean =>
   name === "request" && type === "local" && key !== undefined;
 
-const allRequests = memoise((eventLog: EventLog) => listOf(eventLog, arrives));
+export const allRequests = memoise((eventLog: EventLog) => listOf(eventLog, arrives));
 const ownRequests = memoise((eventLog: EventLog) =>
   listOf(eventLog, (event) => arrives(event) && detailOf(event, "request").load !== true),
 );
@@ -25,7 +26,7 @@ const busyCount = 12;
 /** While the cluster is busy, the followed request stays for this long. */
 const holdMs = 8_000;
 
-const countUntil = (requests: readonly RecordedEvent[], at: TimeMs): number =>
+export const countUntil = (requests: readonly RecordedEvent[], at: TimeMs): number =>
   lowerBound(requests, (event) => event.at <= at);
 
 function isBusy(requests: readonly RecordedEvent[], at: TimeMs): boolean {
@@ -37,10 +38,10 @@ function isBusy(requests: readonly RecordedEvent[], at: TimeMs): boolean {
 /** True while clients other than the load send more requests than anybody can follow. */
 export const hasBusyClients = (eventLog: EventLog): boolean => isBusy(ownRequests(eventLog)(), eventLog.last);
 
-/** The load counts only until somebody else has sent a request. */
-export function latestRequest(eventLog: EventLog, at: TimeMs): RecordedEvent | undefined {
+/** The load counts only until somebody else has sent a request, unless `withLoad` is set. */
+export function latestRequest(eventLog: EventLog, at: TimeMs, withLoad = false): RecordedEvent | undefined {
   const own = ownRequests(eventLog)();
-  const requests = countUntil(own, at) > 0 ? own : allRequests(eventLog)();
+  const requests = !withLoad && countUntil(own, at) > 0 ? own : allRequests(eventLog)();
   const latest = requests[countUntil(requests, at) - 1];
   if (latest === undefined || !isBusy(requests, at)) return latest;
   return requests[countUntil(requests, latest.at - (latest.at % holdMs)) - 1] ?? requests[0];

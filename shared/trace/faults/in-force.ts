@@ -156,13 +156,20 @@ const linkText = oncePer(({ settings, isBlocked }: Of<"link">) =>
   describeLink({ ...settings, blocked: isBlocked }),
 );
 
+const howOf = ({ settings, isBlocked }: Of<"link">) =>
+  joined([isBlocked && "blocked", describeLink({ ...settings, blocked: false }) || false]);
+
+/** In the words of the story and of the chips. */
 function describeNode(period: Period): string {
-  const links = [...Map.groupBy(ofKind(period, "link"), linkText)].flatMap(([label, same]) => {
+  const links = [...Map.groupBy(ofKind(period, "link"), howOf)].flatMap(([label, same]) => {
     const peers = same.map(({ link }) => link.split(">")[1]);
     return about(peers.length > 2 ? `${peers.length} links` : `link to ${peers.join(", ")}`, label);
   });
-  const chips = chipsIn(period).map(({ part, how }) => `${part}: ${how}`);
-  return [...links, ...about("disk", describeDisk(ofKind(period, "disk"))), ...chips].join(" · ");
+  const chips = chipsIn(period).map(({ part, how }) => `${part} ${how}`);
+  const disks = ofKind(period, "disk").map(
+    (each) => `disk${each.setting.fail === undefined ? "" : ":"} ${describeDisk([each])}`,
+  );
+  return [...links, ...disks, ...chips].join(" · ");
 }
 
 const describeFaults = oncePer((period: Period): readonly string[] => {

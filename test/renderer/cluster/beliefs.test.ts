@@ -32,7 +32,7 @@ describe("several observers", () => {
   });
 
   it("are counted under the node they doubt", () => {
-    expect(doubtText({ suspect: ["A", "B"], dead: ["C"], of: 4 })).toBe("thought dead by 1 of 4");
+    expect(doubtText({ suspect: ["A", "B"], dead: ["C"], of: 4 })).toBe("declared dead by 1 of 4");
     expect(doubtText({ suspect: ["A", "B"], dead: [], of: 4 })).toBe("suspected by 2 of 4");
     expect(doubtText({ suspect: [], dead: [], of: 4 })).toBeNull();
   });

@@ -15,6 +15,20 @@ describe("labels", () => {
     ]);
   });
 
+  it("stay out of the middle between the nodes", () => {
+    const outside = [
+      { x: 150, y: 40 },
+      { x: 250, y: 180 },
+      { x: 50, y: 180 },
+    ];
+    const beside = { ...outside[0]!, radius: 15 };
+    const wish = { beside, towards: down, forms: [{ width: 40, height: 20 }] };
+    expect(placeLabels([wish], [beside], bounds, 4)).toMatchObject([{ x: 150 }]);
+    expect(Math.abs(placeLabels([{ ...wish, outside }], [beside], bounds, 4)[0]!.x - 150)).toBeGreaterThan(
+      30,
+    );
+  });
+
   it("stay in the picture, and cover neither a disc nor each other", () => {
     const wish = fc.record({
       beside: fc.record({ x: fc.nat(300), y: fc.nat(200), radius: fc.integer({ min: 5, max: 25 }) }),

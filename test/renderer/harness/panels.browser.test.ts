@@ -149,7 +149,7 @@ describe("cluster map", () => {
     await open("panel=map&large");
     await button("node-5, killed", false).waitFor();
     await button("node-3, paused", false).waitFor();
-    await button("node-1, running, thought dead by 1 of 2", false).waitFor();
+    await button("node-1, running, declared dead by 1 of 2", false).waitFor();
   });
 
   it("goes back with the cursor", async () => {
@@ -221,7 +221,7 @@ describe("members", () => {
     await page.getByText("taken for dead though it runs").first().waitFor();
     await page.getByText("suspected though it runs").first().waitFor();
     await page.getByText("not noticed yet").first().waitFor();
-    await page.getByText("thought dead by 1 of 2").first().waitFor();
+    await page.getByText("declared dead by 1 of 2").first().waitFor();
   });
 });
 

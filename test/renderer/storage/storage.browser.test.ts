@@ -92,6 +92,17 @@ describe("a node's storage in the window", () => {
       .waitFor();
     await storage().getByRole("button", { name: "cart = eggs copy from node-1; replaces milk" }).click();
     await part("Its data").getByRole("row", { name: "cart eggs eggs" }).waitFor();
+    await running.call("data.put", { ...cart, key: "drink", value: "tea" });
+    await record("drink").waitFor();
+    await storage().getByRole("switch", { name: "Only cart" }).click();
+    await storage().getByText("2 records", { exact: true }).waitFor();
+    expect([await record("cart").count(), await record("drink").count()]).toEqual([2, 0]);
+    await chosen("cart = eggs").press("Home");
+    await part("Its data").getByRole("row", { name: "cart milk eggs" }).waitFor();
+    await page.keyboard.press("End");
+    await chosen("cart = eggs").waitFor();
+    await storage().getByRole("switch", { name: "Only cart" }).click();
+    await record("drink").waitFor();
     await storage()
       .getByRole("button", { name: /in the timeline$/ })
       .click();

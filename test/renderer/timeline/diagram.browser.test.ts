@@ -505,7 +505,7 @@ describe("faults on the lanes", () => {
     }, 200);
     const painted = await paintedOn(page);
     expect(wordsIn(painted)).toEqual(
-      expect.arrayContaining(["link to C: cut", "disk: slow by 300 ms", "to C"]),
+      expect.arrayContaining(["link to C: blocked", "disk slow by 300 ms", "to C"]),
     );
     const [a, b, put] = [heightOf(painted, "A"), heightOf(painted, "B"), await tokenOf(page, "put")];
     const arrow = painted.lines.find(({ y1, y2, colour }) => y1 === a && y2 > a + 20 && colour === put)!;
@@ -522,7 +522,7 @@ describe("faults on the lanes", () => {
       exchange(trace, "B", "C");
     }, 2_000);
     expect(wordsIn(await paintedOn(page)).filter((text) => /^D$|removed|cut/.test(text))).toEqual([
-      "A cut off",
+      "network cut",
     ]);
     await page.evaluate(() => window.harness.timeline.current!.fit());
     await idle(page);

@@ -29,13 +29,13 @@ describe("the words beside an event", () => {
       trace.local("A", name, { op, key, detail });
       return shortName(trace.events.at(-1)!);
     };
-    expect(named("request", "put", { value: "v" })).toBe("put k = v");
-    expect(named("request", "get", {})).toBe("get k");
-    expect(named("reply", "get", { ok: true, values: ["red", "blue"] })).toBe("reply red | blue");
-    expect(named("reply", "get", { ok: true, values: [] })).toBe("reply nothing");
-    expect(named("reply", "get", { ok: false })).toBe("reply");
-    expect(named("reply", "put", { ok: false, error: "timed_out" })).toBe("reply ✕ timed out");
-    expect(named("reply", "put", { ok: true })).toBe("reply");
+    expect(named("request", "put", { value: "v" })).toBe("write k = v");
+    expect(named("request", "get", {})).toBe("read k");
+    expect(named("reply", "get", { ok: true, values: ["red", "blue"] })).toBe("read k: red and blue");
+    expect(named("reply", "get", { ok: true, values: [] })).toBe("read k: nothing");
+    expect(named("reply", "get", { ok: false })).toBe("read k: failed");
+    expect(named("reply", "put", { ok: false, error: "timed_out" })).toBe("write k: timed out");
+    expect(named("reply", "put", { ok: true })).toBe("write k: ok");
     expect(named("stored", "put", { dot: "A:1" })).toBe("stored");
   });
 

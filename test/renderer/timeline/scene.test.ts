@@ -143,7 +143,10 @@ describe("the scene", () => {
     trace.now += 100;
     trace.lab("end-rule", { name: "lossy" });
     const { scene } = stage(trace.events);
-    expect(scene.flags.map((flag) => flag.text)).toEqual(["drop REPLICATE", "end the rule “lossy”"]);
+    expect(scene.flags.map((flag) => flag.text)).toEqual([
+      "rule: drop every REPLICATE",
+      "end the rule “lossy”",
+    ]);
   });
 
   it("flags the lab's acts and marks what was found, what is warned of and what conflicts", () => {
@@ -155,7 +158,7 @@ describe("the scene", () => {
     trace.now += 100;
     trace.local("A", "conflict", { op: "put", detail: { dots: ["A:1", "B:1"] } });
     const { scene } = stage(trace.events);
-    expect(scene.flags.map((flag) => flag.text)).toEqual(["kill A"]);
+    expect(scene.flags.map((flag) => flag.text)).toEqual(["A killed"]);
     expect(scene.marks.map(({ isMatch, isWarned, isConflict }) => [isMatch, isWarned, isConflict])).toEqual([
       [true, false, false],
       [false, true, false],
@@ -324,7 +327,7 @@ describe("labels", () => {
 
   it("call a request by what it asks for", () => {
     const trace = new TraceBuilder();
-    expect(shortName(trace.local("A", "request", { op: "put", key: asKey("k") }))).toBe("put k");
+    expect(shortName(trace.local("A", "request", { op: "put", key: asKey("k") }))).toBe("write k");
     expect(shortName(trace.local("A", "stored", { op: "put", key: asKey("k") }))).toBe("stored");
   });
 });

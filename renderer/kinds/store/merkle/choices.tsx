@@ -1,4 +1,5 @@
 /** The lists beside the large tree: the pair, the keys that differ, and the comparisons so far. */
+import { ChevronDown } from "lucide-react";
 import { useState } from "react";
 import type { Focus } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import type { Pair } from "../../../../shared/kinds/store/trace/divergence/placement.ts";
@@ -118,18 +119,24 @@ function KeyButtons({ title, keys }: { readonly title: string; readonly keys: re
 
 const moreThanListed = (keys: readonly string[]) => `and ${groupedCount(keys.length - keysMax)} more`;
 
-/** The keys that differ, where there is no room for the lists. */
-export function KeyMenu({ focus: { others } }: Pick<Props, "focus">) {
-  if (others.length === 0) return null;
+/** The sentence about the whole cluster. Where there is no room for the lists, it opens the keys that differ. */
+export function ClusterVerdict({
+  text,
+  others,
+}: {
+  readonly text: string;
+  readonly others: readonly string[];
+}) {
+  if (others.length === 0) return <p className={styles["cluster"]}>{text}</p>;
   const entries = [
-    { heading: "In the whole cluster" },
+    { heading: "Show another key that differs" },
     ...others.slice(0, keysMax).map((key) => ({ label: key, run: () => chooseKey(key, false) })),
     ...(others.length > keysMax ? [{ heading: moreThanListed(others) }] : []),
   ];
   return (
     <Menu entries={entries}>
-      <button type="button" className={cx(styles["link"], styles["others"])}>
-        Keys that differ…
+      <button type="button" className={cx(styles["link"], styles["cluster"])}>
+        {text} <ChevronDown size="1em" aria-hidden />
       </button>
     </Menu>
   );

@@ -1,4 +1,5 @@
 /** The messages and the outcome of a comparison, and the boxes of the tree, in words. */
+import type { Agreement } from "../../../../shared/kinds/store/trace/divergence/differences.ts";
 import { mendDuring } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import type { TreeNode } from "../../../../shared/kinds/store/trace/divergence/levels.ts";
 import {
@@ -11,6 +12,19 @@ import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { detailOf } from "../../../../shared/events/typed.ts";
 import { describeCarrier } from "../../../../shared/kinds/store/trace/replicas/carriers.ts";
 import { bytesText, plural } from "../../../base/format.ts";
+
+/** Whether all replicas of the cluster agree. `isBusy`: writes are in flight all the time. */
+export function describeCluster(
+  { differing, hasWritesInFlight, isKnown }: Agreement,
+  isBusy: boolean,
+): string {
+  if (differing > 0)
+    return `In the cluster, ${isKnown ? "" : "at least "}${plural(differing, "key")} ${differing === 1 ? "differs" : "differ"}.`;
+  if (!isKnown) return "Not known yet whether all replicas agree.";
+  return isBusy || hasWritesInFlight
+    ? "All replicas agree, except for writes in flight."
+    : "All replicas in the cluster agree.";
+}
 
 export function describeMessage(exchange: MerkleExchange, message: ExchangeMessage): string {
   const { from, lost } = message;

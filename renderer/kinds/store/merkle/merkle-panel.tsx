@@ -1,6 +1,7 @@
 /** The Merkle diff: where two replicas differ, the comparison that finds it, and the repair. */
 import { GitCompareArrows } from "lucide-react";
 import { useState } from "react";
+import { isUnderLoad } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import { noSubject } from "../../../../shared/trace/search/subject.ts";
 import { useLab } from "../../../base/store.ts";
@@ -8,7 +9,8 @@ import { cx } from "../../../base/ui/cx.ts";
 import { EmptyState } from "../../../base/ui/empty-state.tsx";
 import { chooseSubject, useSubject } from "../../../base/subject.ts";
 import { Button } from "../../../base/ui/button.tsx";
-import { Choices, KeyMenu } from "./choices.tsx";
+import { Choices, ClusterVerdict } from "./choices.tsx";
+import { describeCluster } from "./describe.ts";
 import { DifferButton } from "./differ-button.tsx";
 import { ExchangeSteps } from "./exchange-steps.tsx";
 import styles from "./merkle.module.css";
@@ -78,7 +80,13 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   return (
     <div className={cx(styles["panel"], styles[isLarge ? "large" : "small"])}>
       <div className={styles["picture"]} data-picture="merkle" data-about={focus.diff.pair.join(" and ")}>
-        {isLarge ? text : <KeyMenu focus={focus} />}
+        {!isEmpty && (
+          <ClusterVerdict
+            text={describeCluster(focus.cluster, isUnderLoad(model))}
+            others={isLarge ? [] : focus.others}
+          />
+        )}
+        {isLarge && text}
         {isEmpty ? (
           <EmptyState icon={GitCompareArrows} title="Do two replicas agree?">
             <p>

@@ -67,8 +67,19 @@ it("zooms at the pointer, pans, and returns to the present", async () => {
   await writeOf(page, "bread").waitFor({ state: "detached" });
   await real.button("← 1 request earlier").click();
   await writeOf(page, "bread").waitFor();
+  const live = page.getByRole("region", { name: "Time", exact: true }).locator("[data-live=true]");
+  expect(await live.count()).toBe(0);
   await real.button("Back to the present").click();
   await expect.poll(() => xOf("bread")).toBe(bread);
+  await live.waitFor();
+
+  await real.running.call("load.set", { running: true, opsPerSecond: 5 });
+  const timeline = real.panel("timeline");
+  await timeline.getByText(/^Hides \d+ other requests$/).waitFor();
+  await timeline.getByRole("button", { name: "Follow", exact: true }).click();
+  await timeline.getByRole("button", { name: "key cart" }).waitFor({ state: "detached" });
+  await timeline.getByRole("button", { name: "Show all" }).click();
+  await page.getByRole("radio", { name: "messages", checked: true }).waitFor();
 });
 
 it("shows version vectors, the clock of every mark, or neither", async () => {

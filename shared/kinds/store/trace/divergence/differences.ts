@@ -43,6 +43,15 @@ export interface Difference {
   readonly keys: readonly Key[];
 }
 
+/** How all replicas of the cluster stand to each other. */
+export interface Agreement {
+  /** The number of keys on which any two owners differ. */
+  readonly differing: number;
+  readonly hasWritesInFlight: boolean;
+  /** False when more keys may differ. */
+  readonly isKnown: boolean;
+}
+
 /** Longer than a message takes in slow motion. */
 const underWayMs = 1_000;
 /** The events of a busy node may be recorded this much later than those of the others. */
@@ -58,7 +67,7 @@ export class Survey {
   readonly #isPresent: boolean;
   readonly #diffs = new Map<string, PairDiff>();
   readonly #proofs = new Map<string, Proof | null>();
-  #differences: readonly Difference[] | null = null;
+  #all: { readonly differences: readonly Difference[]; readonly agreement: Agreement } | null = null;
 
   /** `at` is null for the end of the history. `isExact`: writes under way count as differences too. */
   constructor(eventLog: EventLog, placement: Placement, at: TimeMs | null, isExact = false) {
@@ -72,17 +81,38 @@ export class Survey {
 
   /** Every pair that differs, in natural order of its nodes. */
   get differences(): readonly Difference[] {
-    if (this.#differences !== null) return this.#differences;
+    return (this.#all ??= this.#compareAll()).differences;
+  }
+
+  get agreement(): Agreement {
+    return (this.#all ??= this.#compareAll()).agreement;
+  }
+
+  #compareAll() {
+    const verdicts = new Set<KeyVerdict>();
     const found = new Map(this.placement.pairs.map((pair): [Pair, Key[]] => [pair, []]));
     for (const key of this.#ledger.keys) {
       const place = this.placement.of(key);
       const held = this.#ledger.heldBy(key, place.range.owners, this.#at);
-      if (held.every((each) => each === held[0])) continue;
-      for (const pair of place.range.pairs)
-        if (this.keyOf(place, pair).verdict === "differs") found.get(pair)!.push(key);
+      if (held.every((each) => each !== null && each === held[0])) continue;
+      for (const pair of place.range.pairs) {
+        const { verdict } = this.keyOf(place, pair);
+        verdicts.add(verdict);
+        if (verdict === "differs") found.get(pair)!.push(key);
+      }
     }
     const all = [...found].map(([pair, keys]) => ({ pair, keys }));
-    return (this.#differences = all.filter(({ keys }) => keys.length > 0));
+    const isListed = (pair: Pair) => this.#isCounted(pair) || this.#proofOf(pair) !== null;
+    const agreement = {
+      differing: new Set(all.flatMap(({ keys }) => keys)).size,
+      hasWritesInFlight: verdicts.has("under way"),
+      isKnown: !verdicts.has("unknown") && this.placement.pairs.every(isListed),
+    };
+    return { differences: all.filter(({ keys }) => keys.length > 0), agreement };
+  }
+
+  #isCounted(pair: Pair): boolean {
+    return pair.every((node) => this.#ledger.isListed(node, this.#at));
   }
 
   diffOf(pair: Pair): PairDiff {
@@ -96,7 +126,7 @@ export class Survey {
       if (shared.held[0] !== "" || shared.held[1] !== "") keys.push(shared);
     }
     const those = (verdict: KeyVerdict) => keys.filter((each) => each.verdict === verdict);
-    const isCounted = pair.every((node) => this.#ledger.isListed(node, this.#at));
+    const isCounted = this.#isCounted(pair);
     const diff = {
       pair,
       ranges: this.placement.sharedBy(pair),

@@ -11,7 +11,7 @@ import { texts } from "../../../../events/detail.ts";
 import { type MerkleExchange, exchangesAt, foundIn, type ExchangeMessage } from "../exchange.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import type { SessionModel } from "../../../../trace/state/model.ts";
-import { type Difference, type PairDiff, Survey, surveyAt } from "./differences.ts";
+import { type Agreement, type Difference, type PairDiff, Survey, surveyAt } from "./differences.ts";
 import { justBefore } from "../../../../trace/search/subject.ts";
 import { type Change, ledgerOf } from "../replicas/ledger.ts";
 import {
@@ -52,6 +52,8 @@ export interface Focus {
   readonly key: Key | null;
   /** The other keys on which any two owners differ at the cursor. */
   readonly others: readonly Key[];
+  /** Of all replicas, at the cursor. */
+  readonly cluster: Agreement;
   /** The moment of which the lead's values are shown. */
   readonly at: TimeMs;
   readonly exchange: MerkleExchange | null;
@@ -316,6 +318,7 @@ class Chooser {
       lead,
       key,
       others,
+      cluster: this.#survey.agreement,
       at: this.#model.at,
       exchange: null,
       repair: null,

@@ -93,7 +93,7 @@ describe("the Merkle diff", () => {
     expect(
       await values.or(box).evaluateAll((all) => all.some((each) => each.scrollWidth > each.clientWidth)),
     ).toBe(false);
-    await button("Keys that differ…").click();
+    await real.page.getByRole("button", { name: /^In the cluster, \d+ keys? differ/ }).click();
     await page.getByRole("menuitem", { name: "seat:12A" }).click();
     await panel("cluster").getByText("Copies of seat:12A").waitFor();
     await view().getByText("3: nothing").waitFor();

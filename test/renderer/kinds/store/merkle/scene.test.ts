@@ -1,6 +1,7 @@
 /** What the Merkle diff picks and says, over simulated clusters. */
 import { describe, expect, it } from "vitest";
 import {
+  describeCluster,
   describeCost,
   describeMessage,
   describeOutcome,
@@ -39,6 +40,24 @@ describe("the scene of the Merkle diff", () => {
     expect(said(watched)).toBe("They share no key yet.");
     watched.fill(3);
     expect(said(watched)).toBe("Their 3 shared keys are identical.");
+  });
+
+  it("says whether all replicas agree, whichever two it shows", () => {
+    const watched = Watched.of(nodes, { antiEntropyInterval: 0 });
+    const verdict = (eventLog = watched.eventLog) => {
+      const wishes = { key: null, pair: pair("A", "B"), exchange: null, before: null };
+      return describeCluster(focusAt(eventLog, modelAt(eventLog, null), null, wishes)!.cluster, false);
+    };
+    watched.fill(3);
+    const joined = watched.eventLog.last;
+    expect(verdict()).toBe("All replicas in the cluster agree.");
+    watched.lab.get("A", "key-0");
+    expect(verdict(watched.joinedAt(joined))).toBe("Not known yet whether all replicas agree.");
+    watched.lab.act({ name: "isolate", value: C });
+    for (const key of ["key-1", "key-2"]) watched.lab.put("A", key, "new");
+    watched.lab.run(5_000);
+    expect(verdict()).toBe("In the cluster, 2 keys differ.");
+    expect(verdict(watched.joinedAt(joined))).toBe("In the cluster, at least 2 keys differ.");
   });
 
   it("shows a difference during a partition, then the hint that repaired it, and then nothing", () => {

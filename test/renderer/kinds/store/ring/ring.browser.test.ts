@@ -25,7 +25,11 @@ describe("ring and cluster", () => {
     expect(await panel("cluster").locator("[data-link]").count()).toBe(1);
 
     await page.locator("[data-node=node-3]").click();
-    await drawn("cluster", /^(suspected|thought dead)/).waitFor();
+    await panel("cluster")
+      .getByText(/^node-3, running, (suspected|declared dead)/)
+      .first()
+      .waitFor({ state: "attached" });
+    expect(await drawn("cluster", /^(suspected|declared dead)/).count()).toBe(0);
     const axe = new Axe(real);
     for (const view of ["cluster", "ring"]) await axe.look(view, `[data-part="${view}"]`);
     await real.enlarge("ring");
