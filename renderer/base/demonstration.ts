@@ -158,6 +158,8 @@ labStore.subscribe((state) => {
   const { mode, cursor, session, loading, eventLog } = state;
   if (mode.kind === "live" || cursor !== null || loading !== null || session !== mode.session.id) return;
   if (eventLog.isPart || !showsDemonstration(state)) return;
+  // The run of a scenario shows its verdict at its very end.
+  if (eventLog.lab.some((event) => isLab(event, "step"))) return;
   const steps = currentSteps();
   const end = momentOfStep(state, steps, steps.length)!;
   if (steps.length > 0 && end < eventLog.last) labStore.setState({ cursor: end, following: false });
