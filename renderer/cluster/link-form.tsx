@@ -151,7 +151,7 @@ function ScopeFields(props: {
 }) {
   const { nodes, scope, onChange } = props;
   const colourOf = useNodeColours();
-  const options = nodes.map((node) => [node, node] as const);
+  const options = [...new Set([...nodes, scope.from, scope.to])].map((node) => [node, node] as const);
   // A node is in at most one group.
   const pick = (index: number, node: string) => {
     const next = (place: 0 | 1) =>

@@ -30,7 +30,12 @@ export function ViewTabs(props: {
   return (
     <Tabs.Root
       className={styles["tabs"]}
-      style={{ "--lc-tabs-width": `${size?.width ?? 0}px` } as CSSProperties}
+      style={
+        {
+          "--lc-tabs-width": `${size?.width ?? 0}px`,
+          "--lc-tabs-height": `${size?.height ?? 0}px`,
+        } as CSSProperties
+      }
       data-own-row={props.hasOwnRow}
       value={shown.id}
       onValueChange={choose}

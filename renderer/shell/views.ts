@@ -96,9 +96,13 @@ const tabIds: readonly ViewId[] = ["storage", "chart", "keys", "events"];
 
 export const hasTab = ({ id }: View): boolean => tabIds.includes(id);
 
-/** The views of this session that have a tab, in the order of their tabs. */
+/** The views of this session that have a tab, in the order of their tabs. Only keys, programs and servers have clients. */
 export const tabViews = (contents: Contents): readonly View[] =>
-  tabIds.map(viewWith).filter((view) => isOffered(view, contents));
+  tabIds
+    .map(viewWith)
+    .filter(
+      (view) => isOffered(view, contents) && (view.id !== "chart" || contents.keys || contents.foreign),
+    );
 
 const usualMax = 3;
 
