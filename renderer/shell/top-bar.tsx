@@ -13,6 +13,8 @@ import { Tooltip } from "../base/ui/tooltip.tsx";
 import { useChecking } from "../history/checking.ts";
 import { openSession } from "../session/sessions.ts";
 import { SketchTools } from "../sketch/tools.tsx";
+import { backToSlides } from "../slides/moves.ts";
+import { hasWrittenSlides, useSlides } from "../slides/store.ts";
 import { TransferMenu } from "../transfer/transfer-menu.tsx";
 import { type Contents, useContents } from "./contents.ts";
 import { CopyLink } from "./copy-link.tsx";
@@ -35,13 +37,19 @@ function PlaceLink({ name, title }: Place) {
   );
 }
 
+/** A lesson goes on at its slide. */
+function backToRecording(): void {
+  labStore.getState().openPlace("lab");
+  if (hasWrittenSlides(useSlides.getState())) backToSlides();
+}
+
 /** Lab leads to the live cluster. A recording that is open, or was left for the cluster, has a tab beside it. */
 function LabLinks({ title }: Place) {
   const isOpen = useLab((state) => state.place === "lab");
   const open = useLab((state) => (lacksCluster(state) ? null : recordingInLab(state)));
   const recording = useLab((state) => open ?? (lacksCluster(state) ? null : state.leftRecording));
   const isLesson = useLab(({ lab }) => recording !== null && lab?.studio.run?.session === recording.id);
-  const { openLab, openPlace } = labStore.getState();
+  const { openLab } = labStore.getState();
   return (
     <>
       <button type="button" aria-current={isOpen && open === null ? "page" : undefined} onClick={openLab}>
@@ -53,7 +61,7 @@ function LabLinks({ title }: Place) {
           className={styles["recording"]}
           title={recording.name}
           aria-current={isOpen && open !== null ? "page" : undefined}
-          onClick={() => (open === null ? void openSession(recording) : openPlace("lab"))}
+          onClick={() => (open === null ? void openSession(recording) : !isOpen && backToRecording())}
         >
           <History aria-hidden />
           {isLesson ? "Lesson run" : "Recording"}

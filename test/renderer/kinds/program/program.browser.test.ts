@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { commandText } from "../../../../shared/text/command-text.ts";
 import { broadcastCommand, echoing, editableProgram } from "../../../main/kinds/program/lab/live-programs.ts";
 import { useRealWindow } from "../../shell/real-window.ts";
-import { liveSign } from "../../shell/ways.ts";
+import { liveSign, loadMenu } from "../../shell/ways.ts";
 
 const ofOtherKinds =
   /slow motion|\bdisk|clock|wipe|gracefully|add a node|remove|merkle|raft|belie|\bkeys?\b/i;
@@ -101,6 +101,8 @@ describe("a program in the window", () => {
     await panel("inspector").getByText("A restart begins with an empty memory.").waitFor();
     const texts = [await bar().innerText(), await panel("inspector").innerText()];
     for (const opener of [
+      loadMenu(page),
+      inBar("More faults"),
       liveSign(page),
       panel("inspector").getByRole("button", { name: "More", exact: true }),
     ]) {

@@ -129,6 +129,7 @@ describe("real servers in the window", () => {
     const texts = [await bar().innerText(), await panel("inspector").innerText()];
     for (const opener of [
       liveSign(page),
+      button("More faults"),
       panel("inspector").getByRole("button", { name: "More", exact: true }),
     ]) {
       await opener.click();
