@@ -39,7 +39,7 @@ export const tasks = {
 
 export type Task = keyof typeof tasks;
 
-/** The help begins with the three commands of the README, whose tests run them. */
+/** The help begins with three examples of the manual, whose tests run them. */
 export const firstExamples: readonly Example[] = [
   { about: "Open a live cluster, and break it", line: "lightcone lab" },
   { about: "Find a famous bug of Raft", line: "lightcone hunt raft-figure-8" },

@@ -1,5 +1,5 @@
 /**
- * What every kind of package must be able to do: the README's examples, and each command that
+ * What every kind of package must be able to do: the manual's first examples, and each command that
  * `lightcone new` suggests. The tests of the packages run the quick ones, and ./main.ts runs all.
  */
 import assert from "node:assert/strict";
@@ -7,8 +7,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect } from "../../main/client/main.ts";
-import { asInstalled, commandLines, textOfFile, wordsOf } from "../docs/guides/guide.ts";
-import { marksOf, shellBlocks } from "../docs/shell-blocks.ts";
+import { exampleNames, firstExample } from "../docs/first-examples.ts";
 import { isMissing, isServerMissing } from "../installed.ts";
 import type { InstalledCommand } from "./installed-command.ts";
 
@@ -21,20 +20,8 @@ interface FirstStep {
 
 const withoutWindow = "--no-open --load 0";
 
-/** Each command of Lightcone in the README's blocks. */
-function examplesOfReadme(): FirstStep[] {
-  const examples = shellBlocks(textOfFile("README.md")).flatMap((block) =>
-    commandLines(block.text)
-      .map(asInstalled)
-      .filter((line) => line.startsWith("lightcone "))
-      .map((line) => ({ line, ...marksOf(block) })),
-  );
-  assert.deepEqual(
-    examples.map(({ line }) => wordsOf(line)[1]),
-    ["lab", "export", "hunt", "run"],
-    "The README's examples have changed: say here what each must leave behind.",
-  );
-  return examples.map(({ line, serves, exit }) => ({
+function examplesOfManual(): FirstStep[] {
+  return exampleNames.map(firstExample).map(({ line, serves, exit }) => ({
     line,
     isSkipped: () => line.includes("redis-sentinel") && isServerMissing("redis-sentinel"),
     async run(command) {
@@ -51,7 +38,7 @@ function assertWritten({ folder }: InstalledCommand, pattern: string, beginning:
   assert.match(readFileSync(join(folder, file), "latin1").slice(0, 100), beginning);
 }
 
-/** Does by commands what the README does in the window: makes a conflict, and exports it and the whole session. */
+/** Does by commands what the guides do in the window: makes a conflict, and exports it and the whole session. */
 async function tryLiveLab(command: InstalledCommand, line: string): Promise<void> {
   await command.serve(`${line} ${withoutWindow}`, async () => {
     const lab = await connect({ dataDir: command.dataDir });
@@ -94,7 +81,7 @@ function starter(words: string, ends: readonly (number | "serves")[], isSkipped?
 export const newWorkload: FirstStep = starter("workload seats", [0, 0]);
 
 export const firstSteps = (): FirstStep[] => [
-  ...examplesOfReadme(),
+  ...examplesOfManual(),
   newWorkload,
   starter("system tiny", [0, 0, "serves"]),
   starter("application shop", [0, 1], () => isServerMissing("postgres")),

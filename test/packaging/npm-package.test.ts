@@ -108,7 +108,7 @@ describe("the package of npm", () => {
       expect(readFileSync(join(installed, "assets", "algorithms", file), "utf8")).toContain("export default");
   });
 
-  it("runs the published bug of the README by its name, in any folder", () => {
+  it("runs the published bug of the manual by its name, in any folder", () => {
     const words = [...command, "simulate", "raft-figure-8", "--seed", "1"];
     const { stdout } = spawnSync(process.execPath, words, { cwd: temporaryDir(), encoding: "utf8" });
     expect(stdout).toMatch(/ on A, B, C[^]*\nverdict: /);

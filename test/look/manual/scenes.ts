@@ -33,8 +33,8 @@ import {
 } from "../../renderer/waiting/first-demonstration.ts";
 import { animation, writeOtherKeys } from "./animation.ts";
 import { firstApplication } from "./first-application.ts";
+import { tryHunt, tryLesson, tryServer } from "./first-examples.ts";
 import { joined } from "./joined.ts";
-import { tryHunt, tryLesson, tryServer } from "./readme.ts";
 import { systemProof } from "./system-proof.ts";
 
 export interface Stage {

@@ -10,7 +10,8 @@ import { type Example, firstExamples, tasks } from "../../../main/cli/subcommand
 import { defaultDataDir } from "../../../main/lab/data-dir.ts";
 import { freePorts } from "../../bench/processes.ts";
 import { type Ended, inProcess, type Place, startedAnew } from "../../command/in-process.ts";
-import { shellLines, textOfFile, wordsOf } from "../../docs/guides/guide.ts";
+import { exampleNames, firstExample } from "../../docs/first-examples.ts";
+import { wordsOf } from "../../docs/guides/guide.ts";
 import { linesRun } from "../../docs/paste.ts";
 import { subcommands as commandsBelow } from "../../docs/references/commands.ts";
 import { itRunsItsBlocks } from "../../docs/runs-its-blocks.ts";
@@ -22,15 +23,12 @@ const root = join(import.meta.dirname, "../../..");
 const program = await lightconeProgram();
 const commands = commandsBelow(program);
 
-it("the help begins with the README's three commands, lists the rest by task, and names the manual", () => {
+it("the help begins with three of the manual's first examples, lists the rest by task, and names the manual", () => {
   const { stdout } = inProcess(["--help"]);
   const first = Array.from(stdout.matchAll(/^ {2}(lightcone .*?) {2}/gm), ([, line]) => line);
   expect(first).toEqual(firstExamples.map(({ line }) => line));
-  // The tests of the README run them.
-  const inReadme = shellLines(textOfFile("README.md")).map((line) =>
-    line.replace("npm run -s lightcone --", "lightcone"),
-  );
-  expect(inReadme).toEqual(expect.arrayContaining(first));
+  // The tests of the manual run them.
+  expect(exampleNames.map((name) => firstExample(name).line)).toEqual(expect.arrayContaining(first));
   expect(stdout.match(/^\S.*(?=:$)/gm)).toEqual(["Start here", "Options", ...Object.values(tasks)]);
   expect(stdout.match(/(?<=^ {2})[a-z-]+(?= {2})/gm)).toEqual(subcommands.map(({ name }) => name));
   expect(stdout, "a summary takes more than one line").not.toMatch(/^ {3}/m);

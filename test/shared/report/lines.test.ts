@@ -56,7 +56,7 @@ it.each(lessons)("$file begins and ends with what was found, in short lines", (l
   }
 });
 
-it("the README's Redis loses a write, as expected", () => {
+it("the manual's Redis loses a write, as expected", () => {
   const { scenario, failure } = lessons.find(({ file }) => file.includes("redis"))!;
   const { text } = printed(scenario, failure);
   // The client at A has asked the new master.

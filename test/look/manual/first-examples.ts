@@ -1,20 +1,19 @@
-/** The README's lesson, hunt and real server. Each picture is the page that its command leaves. Redis must be installed. */
+/** The manual's first lesson, hunt and real server. Each picture is the page that its command leaves. Redis must be installed. */
 import { spawnSync } from "node:child_process";
 import { globSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
-import { asInstalled, shellLines, textOfFile, wordsOf } from "../../docs/guides/guide.ts";
+import { type ExampleName, firstExample } from "../../docs/first-examples.ts";
+import { wordsOf } from "../../docs/guides/guide.ts";
 import { cliEntry } from "../../entries.ts";
 import { goOnTo, slideIn } from "../../renderer/slides/ways.ts";
 import type { Scene } from "./scenes.ts";
 
-/** Runs the README's line with this command, and opens the page that matches `pattern`. */
-async function openPageOf(page: Page, command: string, pattern: string): Promise<void> {
-  const line = shellLines(textOfFile("README.md"))
-    .map(asInstalled)
-    .find((each) => each.startsWith(`lightcone ${command} `))!;
+/** Runs the example, and opens the page that matches `pattern`. */
+async function openPageOf(page: Page, name: ExampleName, pattern: string): Promise<void> {
+  const { line } = firstExample(name);
   const cwd = mkdtempSync(join(tmpdir(), "lightcone-look-"));
   try {
     const { stderr } = spawnSync(process.execPath, [cliEntry, ...wordsOf(line).slice(1)], { cwd });
