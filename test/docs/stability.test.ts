@@ -20,7 +20,7 @@ it("docs/stability.md has the present number of each format", () => {
     "snapshots, and the files in `delta-bases/`": snapshotFormatVersion,
     "events of a [session](sessions.md)": traceVersion,
     "source of a session": sourceSchema.shape.format.value,
-    "[exported page](import.md#the-web-page)": pageVersion,
+    "[exported page](export.md#the-web-page)": pageVersion,
     "[recording of a lesson](writing-lessons.md#a-lesson-of-real-servers)": recordingFormat,
     "protocol between nodes": protocolVersion,
     "protocol between a node and a lab that joins it": labProtocol,
