@@ -66,6 +66,6 @@ export function refuseUnreadable(command: Command, args: readonly string[]): voi
   const unreadable = args.find((arg) => arg.includes("\uFFFD"));
   if (unreadable === undefined) return;
   command.error(
-    `error: "${unreadable}" holds a letter that is not UTF-8: set the terminal to UTF-8, and give files such names`,
+    `error: "${unreadable}" contains a character that is not UTF-8: set the terminal to UTF-8, and use UTF-8 file names`,
   );
 }

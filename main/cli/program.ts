@@ -58,7 +58,7 @@ function hintFor(command: Command, mistake: string): string {
     return 'Write "test" before the flags: lightcone maelstrom test -w WORKLOAD --bin PROGRAM';
   if (!["simulate", "run", "hunt", "export"].includes(command.name())) return "";
   const found = Object.entries(scenarioFields).find(([flag]) => mistake.includes(`unknown option '${flag}`));
-  return found === undefined ? "" : `A scenario names its own: write ${found[1]} under "cluster".`;
+  return found === undefined ? "" : `A scenario sets this itself: write ${found[1]} under "cluster".`;
 }
 
 const worksWithoutSqlite = ["call", "check", "cluster", "cluster-snapshot", "merge-check", "new"];

@@ -64,14 +64,14 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
     {
       name: "call",
       summary: "Send one command to the running lab",
-      description: "Send one command to the running lab and print its answer as JSON",
+      description: "Send one command to the running lab and print its response as JSON",
       examples: [
         {
           about: "Write a value through node-1",
           line: `lightcone call data.put '{"node":"node-1","key":"cart","value":"milk"}'`,
         },
-        { about: "Split the cluster", line: "lightcone call partition.make kind=halves" },
-        { about: "Join it again", line: "lightcone call partition.heal" },
+        { about: "Partition the cluster", line: "lightcone call partition.make kind=halves" },
+        { about: "Heal the partition", line: "lightcone call partition.heal" },
         { about: "Kill a node's process", line: "lightcone call node.kill node=node-3" },
       ],
       load: async () => (await import("./lab/call.ts")).callCommand,
@@ -99,7 +99,7 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
     {
       name: "simulate",
       summary: "Run a scenario or an algorithm on virtual time",
-      description: "Run a scenario or an algorithm on virtual time: the same seed, the same run",
+      description: "Run a scenario or an algorithm on virtual time: the same seed gives the same run",
       examples: [
         {
           about: "Play a lesson, and leave its run in the folder run",
@@ -121,21 +121,22 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
       description: "Play a scenario or an algorithm under many seeds, and minimise or keep the failures",
       examples: [
         {
-          about: "Try every second of 10 seeds",
+          about: "Try every other seed from 1 to 10",
           line: "lightcone hunt paxos --seeds 1..10 --shard 1/2 --out shards/1",
         },
         {
           about: "Try the others, for example on another machine",
           line: "lightcone hunt paxos --seeds 1..10 --shard 2/2 --out shards/2",
         },
-        { about: "Join the shards in the folder shards", line: "lightcone hunt merge shards" },
+        { about: "Merge the shards in the folder shards", line: "lightcone hunt merge shards" },
       ],
       load: async () => (await import("./hunt/hunt.ts")).huntCommand,
     },
     {
       name: "keep",
-      summary: "Write a failure as a scenario to commit",
-      description: "Write the failure of a run or a hunt as a scenario to commit, which tests your code",
+      summary: "Save a failure as a regression test",
+      description:
+        "Save the failure of a run or a hunt as a regression test: a scenario that tests your code",
       examples: [
         {
           about: "Find a failure of mine.ts",
@@ -167,7 +168,7 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
       description: "Explain a conflict, a stale read, a suspicion, a failed request, a value or a verdict",
       examples: [
         {
-          about: "Say why the run in the folder run failed, and list what calls for an explanation",
+          about: "Say why the run in the folder run failed, and list the events that are worth explaining",
           line: "lightcone why run",
         },
         { about: "Explain event 12", line: "lightcone why run 12" },
@@ -178,8 +179,8 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
     },
     {
       name: "events",
-      summary: "Print the events of a recorded session",
-      description: "Print the events of a recorded session, with the clocks the nodes believed in",
+      summary: "Print the events of a recording",
+      description: "Print the events of a recording, with the vector clocks that the nodes assigned",
       examples: [
         {
           about: "Print the first events of the run in the folder run",
@@ -206,7 +207,7 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
     },
     {
       name: "sql",
-      description: "Run a read-only SQL query over a recorded session",
+      description: "Run a read-only SQL query over a recording",
       examples: [
         {
           about: "Count each node's events in the run in the folder run",
@@ -221,7 +222,7 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
       name: "export",
       summary: "Write a page, slides, a diagram, or a file for another tool",
       description:
-        "Write a session, lesson or sketch as a web page, as slides or a diagram, as a scenario, or for another tool",
+        "Export a recording, lesson or sketch as a web page, as slides or a diagram, as a scenario, or for another tool",
       examples: [
         {
           about: "Make a web page of a lesson",
@@ -241,7 +242,7 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
           line: "lightcone export run --from 0s --to 2s --width 12cm --output figure.pdf",
         },
         {
-          about: "Make a question of a sketch",
+          about: "Turn a sketch into an exam question",
           line: "lightcone export crossing-messages.sketch --exam --output exam.tex",
         },
       ],
@@ -249,17 +250,17 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
     },
     {
       name: "import",
-      summary: "Make sessions of traces, logs, sketches or pages",
+      summary: "Import traces, logs, sketches or pages as recordings",
       description:
-        "Make sessions of traces (OpenTelemetry, Jaeger, Zipkin), logs, JSON Lines, sketches or pages",
+        "Import traces (OpenTelemetry, Jaeger, Zipkin), logs, JSON Lines, sketches or pages as recordings",
       examples: [
-        { about: "Add a sketch to the lab's sessions", line: "lightcone import crossing-messages.sketch" },
+        { about: "Add a sketch to the lab's recordings", line: "lightcone import crossing-messages.sketch" },
         {
           about: "Read a log with vector clocks",
           line: String.raw`lightcone import app.log --pattern '^(?<host>\S+) (?<clock>{.*?}) (?<event>.*)'`,
         },
         {
-          about: "Get the session out of an exported page",
+          about: "Extract the recording from an exported page",
           line: "lightcone import lesson.html --output lesson.lightcone",
         },
       ],
@@ -267,17 +268,17 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
     },
     {
       name: "sessions",
-      description: "List the recorded sessions, newest first",
-      examples: [{ about: "List those in the lab's data folder", line: "lightcone sessions" }],
+      description: "List the recordings, newest first",
+      examples: [{ about: "List the recordings in the lab's data directory", line: "lightcone sessions" }],
       load: async () => (await import("./sessions/sessions.ts")).sessionsCommand,
     },
     {
       name: "tidy",
       summary: "Delete the data of earlier clusters",
-      description: "Delete the data of earlier clusters, after showing what would go",
+      description: "Delete the data of earlier clusters, after showing what would be deleted",
       examples: [
         {
-          about: "Show the clusters and sessions that are older than 30 days",
+          about: "Show the clusters and recordings that are older than 30 days",
           line: "lightcone tidy --older-than 30d --recordings --dry-run",
         },
         {
@@ -294,7 +295,7 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
       description: "Run one node by itself",
       examples: [
         {
-          about: "Begin a cluster",
+          about: "Start a new cluster",
           line: "lightcone node --node-id=node-1 --port=8081 --data-dir=data/node-1",
           serves: true,
         },
@@ -304,7 +305,7 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
           serves: true,
         },
         {
-          about: "Add one that keeps its log in plain files",
+          about: "Add a node that keeps its log in plain files",
           line: "lightcone node --node-id=node-3 --port=8083 --data-dir=data/node-3 --seed-node=localhost:8081 --log=file",
           serves: true,
         },
@@ -338,7 +339,7 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
       description:
         "Show what a transaction log holds: counts, modules, tables, ranges, damage, or its records",
       examples: [
-        { about: "Sum up a node's log", line: "lightcone inspect data/node-1" },
+        { about: "Summarise a node's log", line: "lightcone inspect data/node-1" },
         {
           about: "Print the records of one key",
           line: "lightcone inspect data/node-1 --module=kv --table=keys --key=cart --records",

@@ -109,7 +109,7 @@ function useDataDir(dataDir: string): void {
     accessSync(ownDir, constants.W_OK);
   } catch (error) {
     throw badInput(
-      `The data folder ${dataDir} cannot be written (${messageOf(error)}): check its permissions and the room on its disk, or choose another with --data-dir.`,
+      `The data directory ${dataDir} cannot be written (${messageOf(error)}): check its permissions and the free space on its disk, or choose another with --data-dir.`,
     );
   }
   app.setPath("userData", ownDir);
@@ -238,7 +238,7 @@ async function refuseStart(cause: unknown, isFromTerminal: boolean): Promise<voi
 async function offerRunningLab(address: string, files: readonly string[]): Promise<void> {
   const choice = await reportFailure({
     title: "A lab is running already, in the browser.",
-    text: "Only one lab can use the data folder. Go on in the browser, or end that lab with Ctrl+C in its terminal and start Lightcone again.",
+    text: "Only one lab can use the data directory. Continue in the browser, or end that lab with Ctrl+C in its terminal and start Lightcone again.",
     choices: ["Open in the browser", "Quit"],
   });
   if (choice === "Open in the browser") {

@@ -45,7 +45,7 @@ export function equipWindow(window: BrowserWindow, equipment: Equipment): LabSer
   const help = helpItems(window, version);
   const open: MenuItemConstructorOptions = {
     id: "file.open",
-    label: "Open a session file…",
+    label: "Open a recording…",
     accelerator: "CmdOrCtrl+Shift+O",
     click: () => void dialogs.askForSessions().then((paths) => paths.length > 0 && opened.open(...paths)),
   };

@@ -60,7 +60,7 @@ export class FileDialogs {
   /** Empty after Cancel. */
   async askForSessions(): Promise<readonly string[]> {
     const { filePaths } = await dialog.showOpenDialog(this.#window, {
-      title: "Open session files",
+      title: "Open recordings",
       defaultPath: this.#folder(),
       filters: [filterOf(`session${sessionEnding}`)],
       properties: ["openFile", "multiSelections"],

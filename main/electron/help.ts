@@ -88,7 +88,7 @@ export function helpItems(
   return {
     manual: { ...item("manual", "Manual", () => showChapter("README")), accelerator: "F1" },
     help: [
-      item("data", "Show the data folder", () => show(window, dirname(app.getPath("userData")))),
+      item("data", "Show the data directory", () => show(window, dirname(app.getPath("userData")))),
       item("log", "Show the log", () => show(window, logPath())),
       { type: "separator" },
       item("licences", "Licences", () => showChapter("licences")),

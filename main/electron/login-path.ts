@@ -34,11 +34,11 @@ const homeFolders = [
  */
 export async function takeLoginPath(limitMs = answerMsMax): Promise<string> {
   let ofShell: string[] = [];
-  let outcome = "The login shell has told its PATH.";
+  let outcome = "The login shell reported its PATH.";
   try {
     ofShell = (await pathOfShell(loginShell(), limitMs)).split(":").filter(isAbsolute);
   } catch (error) {
-    outcome = `The login shell has not told its PATH (${messageOf(error)}).`;
+    outcome = `The login shell did not report its PATH (${messageOf(error)}).`;
   }
   const path = [...new Set([...ofShell, ...pathFolders(), ...installedFolders()])].join(":");
   process.env["PATH"] = path;

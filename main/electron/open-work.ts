@@ -11,8 +11,8 @@ const transferLabels: Partial<Record<CommandName, string>> = {
 function describeStudioWork({ studio: { hunt, speed, run } }: LabState): string[] {
   return [
     hunt?.status === "running" &&
-      "A hunt is running. The failures that it has found so far are kept in the data folder, under hunts.",
-    speed?.status === "running" && "A measurement is running. Its figures will be lost.",
+      "A hunt is running. The failures that it has found so far are kept in the data directory, under hunts.",
+    speed?.status === "running" && "A measurement is running. Its results will be lost.",
     run?.status === "running" && "A scenario is running. It will have no verdict.",
   ].filter((label) => label !== false);
 }

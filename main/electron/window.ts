@@ -66,7 +66,7 @@ function rememberPlace(window: BrowserWindow): void {
   try {
     writeFileSync(placeFile(), JSON.stringify(place));
   } catch (error) {
-    log(`The place of the window was not saved: ${(error as Error).message}`);
+    log(`The position of the window was not saved: ${(error as Error).message}`);
   }
 }
 

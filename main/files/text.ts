@@ -150,17 +150,17 @@ export class TextDecoding {
 
   #notText(bytes: Buffer): string {
     if (this.#encoding !== "utf-8")
-      return `${this.#name} is damaged or cut short: it begins as UTF-16 and does not go on so.`;
+      return `${this.#name} is damaged or cut short: it begins as UTF-16, but the rest is not valid UTF-16.`;
     const before = bytes.toString("latin1", 0, soundBytes(bytes));
     const line = this.#lines + countLines(before.includes("\n") ? before : before.replaceAll("\r", "\n"));
-    return `${this.#name} is not a text in UTF-8: line ${line} holds a byte that is not. Save it as UTF-8.`;
+    return `${this.#name} is not valid UTF-8: line ${line} has an invalid byte. Save it as UTF-8.`;
   }
 
   /** To a reader of UTF-8, UTF-16 looks like text in which every second byte is zero. */
   #withZeros(text: string): string {
     const zeros = text.split("\0").length - 1;
     return zeros * 3 > text.length
-      ? `${this.#name} looks like UTF-16 without its mark: save it as UTF-8.`
+      ? `${this.#name} looks like UTF-16 without a byte order mark: save it as UTF-8.`
       : `${this.#name} is not a text: line ${this.#lines + countLines(text.slice(0, text.indexOf("\0")))} holds a zero byte.`;
   }
 }
@@ -206,7 +206,9 @@ export function decodeText(bytes: Buffer, name: string): string {
  */
 export function typedText(text: string, name: string): string {
   if (!text.includes("\uFFFD")) return text;
-  throw new TextError(`${name} holds a letter that is not UTF-8: set the terminal to UTF-8, or use a file.`);
+  throw new TextError(
+    `${name} contains a character that is not UTF-8: set the terminal to UTF-8, or use a file.`,
+  );
 }
 
 export interface TextLimits {

@@ -68,7 +68,7 @@ export function violatedRunIn(folder: string, verb: string): RunFacts {
   if (facts === null)
     throw badInput(
       isRun
-        ? `The run in ${folder} was interrupted, or is still under way, so it has no failure to ${verb}.`
+        ? `The run in ${folder} was interrupted, or is still in progress, so it has no failure to ${verb}.`
         : `${folder} is not the folder of a run, because it has no ${runFiles.run}.`,
     );
   if (facts.verdict === "holds")

@@ -49,7 +49,7 @@ export function removeDrafts(folder: string, isChosen: (path: string) => boolean
 export const lockHunt = (folder: string): Lock =>
   takeLock(
     join(folder, lockName),
-    `Another hunt is at work in ${folder}: wait for its end, or name another folder with --out.`,
+    `Another hunt is running in ${folder}: wait for it to end, or name another folder with --out.`,
   );
 
 /** A folder that already holds other files may hold a hunt too, but it is not marked as the product's own. */

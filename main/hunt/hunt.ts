@@ -182,7 +182,7 @@ class Hunt {
     thread.worker.on("error", (error: Error) =>
       error instanceof CodeError ? this.#codeFailed(thread, error) : this.#threadDied(thread, error.message),
     );
-    thread.worker.on("exit", () => this.#threadDied(thread, "it ended of itself"));
+    thread.worker.on("exit", () => this.#threadDied(thread, "it exited unexpectedly"));
     this.#assign(thread, work);
   }
 

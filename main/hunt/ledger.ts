@@ -148,9 +148,10 @@ function earlier(
       `${is.file} has changed since the hunt in ${folder} began: start over with --force, or ${elsewhere}.`,
     );
   const why = difference(there.head.hunt, hunt);
-  if (why !== null) throw badInput(`${join(folder, ledgerName)} is of another hunt (${why}): ${elsewhere}.`);
+  if (why !== null)
+    throw badInput(`${join(folder, ledgerName)} belongs to another hunt (${why}): ${elsewhere}.`);
   if (resume === false)
-    throw badInput(`${folder} already holds a hunt: go on with it by --resume, or ${elsewhere}.`);
+    throw badInput(`${folder} already holds a hunt: continue it with --resume, or ${elsewhere}.`);
   return there;
 }
 

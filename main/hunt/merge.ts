@@ -146,7 +146,7 @@ function commonShardCount(ledgers: readonly LedgerContents[]): number {
     const multiple = (common / commonDivisor(common, count)) * count;
     if (multiple <= shardsMax) return multiple;
     throw badInput(
-      `These hunts were divided in too many ways (into ${counts.join(", ")} shards): merge those of one division.`,
+      `These hunts were divided in too many ways (into ${counts.join(", ")} shards): merge only hunts with the same number of shards.`,
     );
   });
 }

@@ -45,7 +45,7 @@ export const kindSubcommands: Readonly<Partial<Record<Task, readonly Subcommand[
           line: "lightcone cluster cleanup --url localhost:8081",
         },
         {
-          about: "Let a node hand over its keys and leave, although fewer than three remain",
+          about: "Move a node's keys to the others and remove it, although fewer than three nodes remain",
           line: "lightcone cluster decommission --url localhost:8083 --force",
         },
         { about: "Let it join again", line: "lightcone cluster rejoin --url localhost:8083" },
@@ -73,7 +73,7 @@ export const kindSubcommands: Readonly<Partial<Record<Task, readonly Subcommand[
       name: "speed",
       summary: "Measure the latency and throughput of writes",
       description:
-        "Measure the latency and throughput of writes: one node against several, eventual and strong",
+        "Measure the latency and throughput of writes, for one node and for several, with eventual and strong consistency",
       examples: [
         { about: "Take a quick measurement of one node", line: "lightcone speed --nodes 1 --seconds 0.5" },
       ],
@@ -87,7 +87,7 @@ export const kindSubcommands: Readonly<Partial<Record<Task, readonly Subcommand[
       description: "Take a snapshot of a stopped node, or ask a running one to take it",
       examples: [
         {
-          about: "Take one of a stopped node, and write it to a file too",
+          about: "Take a snapshot of a stopped node, and write it to a file too",
           line: "lightcone snapshot data/node-1 --out node-1.snapshot",
         },
       ],
@@ -112,7 +112,7 @@ export const kindSubcommands: Readonly<Partial<Record<Task, readonly Subcommand[
   extend: [
     {
       name: "merge-check",
-      summary: "Check that a merge function obeys its three laws",
+      summary: "Check that a merge function obeys the merge laws",
       description:
         "Test a merge function for commutativity, associativity and idempotence: exit code 0 lawful, 1 broken, 2 cannot tell",
       examples: [

@@ -293,7 +293,7 @@ export class ClusterMaker {
     } catch (error) {
       this.#options.onNotice(
         "warning",
-        `A change of this cluster could not be noted, so it may not be possible to resume it later: ${messageOf(error)}`,
+        `A change of this cluster could not be saved, so it may not be possible to resume it later: ${messageOf(error)}`,
       );
     }
   }

@@ -248,15 +248,15 @@ export class Clusters {
     if (found !== null) return found;
     return this.#isMarked(name)
       ? "The lab ended before its nodes had started."
-      : "An earlier version of Lightcone made it, which did not note how its nodes are started.";
+      : "An earlier version of Lightcone made it, which did not record how its nodes are started.";
   }
 
   #problemOf({ name, roster, isDeleted, settings }: ClusterRecord): string | null {
-    if (isDeleted) return "Its deletion did not get to its end: delete it again.";
+    if (isDeleted) return "Its deletion was interrupted: delete it again.";
     if (roster.nodes.length === 0) return "The lab ended before its nodes had started.";
     if (hostOf(settings).isForeign) return null;
     if (roster.nodes.every(({ storage }) => storage.log === "memory"))
-      return "Its nodes kept their data in memory, and it went with them.";
+      return "Its nodes kept their data in memory, so it was lost when they stopped.";
     if (!roster.nodes.some(({ id }) => isDirectory(join(this.pathOf(name), id))))
       return "The data of its nodes is gone.";
     return null;

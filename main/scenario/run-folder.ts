@@ -166,7 +166,7 @@ export function openRunFolder(folder: string, options: RunFolderOptions): RunFol
     }
     const lock = takeLock(
       join(folder, runLock),
-      `Another run is at work in ${folder}: wait for its end, or name another folder with --out.`,
+      `Another run is in progress in ${folder}: wait for it to end, or name another folder with --out.`,
     );
     const close = () => {
       lock.close();
@@ -213,7 +213,7 @@ function quarantineForeignFiles(folder: string, source: CodeSource | undefined):
     makeDirectory(dirname(join(folder, quarantine, name)));
     disk.rename(join(folder, name), join(folder, quarantine, name));
   }
-  return `${folder} held files that are not as a run wrote them (${names.join(", ")}): they were moved to ${join(folder, quarantine)}.`;
+  return `${folder} held files that were changed or added after the run (${names.join(", ")}): they were moved to ${join(folder, quarantine)}.`;
 }
 
 const cannotBeWritten = (folder: string, cause: unknown) =>

@@ -16,7 +16,7 @@ export function exportTarget(path: string, ownDir: string, force: boolean): stri
   }
   const target = followed(path);
   if (relative(real(ownDir), dirname(target)) === "") {
-    throw badInput("That is the lab's own folder of sessions: export to another place.");
+    throw badInput("That is the lab's own folder of recordings: export to another place.");
   }
   const found = lstatSync(target, { throwIfNoEntry: false });
   if (found?.isDirectory()) throw badInput(`${path} is a folder: choose another name.`);
@@ -28,7 +28,7 @@ export function exportTarget(path: string, ownDir: string, force: boolean): stri
   if (strange !== undefined && !force) {
     throw new LabError(
       "wrong_state",
-      `${strange} is there already and is not an exported session: choose another name, or replace it with "force": true.`,
+      `${strange} is there already and is not an exported recording: choose another name, or replace it with "force": true.`,
     );
   }
   // An old write-ahead log would be taken for that of the new file.

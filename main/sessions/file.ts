@@ -185,7 +185,7 @@ export class SessionFile {
     let db: Database.Database | undefined;
     try {
       const isSound =
-        !check || isChecksumValid(path, (share) => onProgress?.({ words: "Comparing the checksum", share }));
+        !check || isChecksumValid(path, (share) => onProgress?.({ words: "Verifying the checksum", share }));
       db = new Database(path, { fileMustExist: true, timeout: busyMs });
       db.pragma("trusted_schema = OFF");
       const { end, ...meta } = readMeta(path, db);
@@ -275,7 +275,7 @@ export class SessionFile {
     } catch (error) {
       throw new LabError(
         "refused",
-        `The change cannot be saved in ${this.path} (${(error as Error).message}): check the file's permissions and the room on its disk.`,
+        `The change cannot be saved in ${this.path} (${(error as Error).message}): check the file's permissions and the free space on its disk.`,
       );
     }
   }
@@ -480,7 +480,7 @@ export class SessionFile {
 }
 
 const checksumNote =
-  "It is not as it was closed: a bit has flipped on the disk, or another program has written to it.";
+  "It has changed since it was closed: a bit has flipped on the disk, or another program has written to it.";
 
 function writeMeta(db: Database.Database, meta: Readonly<Record<string, string>>): void {
   const put = db.prepare("INSERT OR REPLACE INTO meta VALUES (?, ?)");

@@ -33,7 +33,7 @@ export class SessionImport {
   constructor(from: string, pathOf: (fingerprint: string) => string, live: readonly SessionFile[]) {
     assertAbsolute(from);
     if (!existsSync(from) || !statSync(from).isFile())
-      throw badInput(`There is no file ${from}: give the whole path of a session file.`);
+      throw badInput(`There is no file ${from}: give the absolute path of a recording.`);
     this.#end = live.some(({ path }) => isSameFile(path, from)) ? "recording" : SessionFile.endAt(from);
     if (this.#end === "recording")
       throw new LabError(
@@ -116,7 +116,7 @@ export class SessionImport {
 }
 
 export function assertAbsolute(path: string): void {
-  if (!isAbsolute(path)) throw badInput(`${path} is not a whole path: begin at the root.`);
+  if (!isAbsolute(path)) throw badInput(`${path} is not an absolute path: begin at the root.`);
 }
 
 export function isSameFile(one: string, other: string): boolean {

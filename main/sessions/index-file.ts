@@ -154,7 +154,7 @@ export class IndexFile {
       this.isBroken = true;
       throw new LabError(
         "bad_session_file",
-        `The index of this session cannot be read (${(error as Error).message}). Try again, and a new one is made.`,
+        `The index of this recording cannot be read (${(error as Error).message}). Try again, and a new one is made.`,
       );
     }
   }

@@ -220,11 +220,11 @@ export class Recorder {
     if (isDamaged) this.#ending = "damaged";
     if (this.#isSuspended) return;
     this.#isSuspended = true;
-    this.#file.trouble = `Nothing is being recorded: the session file cannot be written (${why}).`;
+    this.#file.trouble = `Nothing is being recorded: the recording file cannot be written (${why}).`;
     if (!isDamaged) {
       this.#options.onNotice(
         "error",
-        `Nothing is being recorded: the session file ${this.#file.path} cannot be written (${why}). Free some room on its disk, and recording goes on by itself.`,
+        `Nothing is being recorded: the recording file ${this.#file.path} cannot be written (${why}). Free some space on its disk, and recording goes on by itself.`,
       );
     }
   }
@@ -271,7 +271,7 @@ export class Recorder {
       if (!isWhole) this.#introduce();
       this.flush();
       const kept = isWhole ? "Everything recorded so far was kept, and recording" : "Recording";
-      this.#options.onNotice("warning", `${sentence} ${kept} goes on in a new session, ${file.path}.`);
+      this.#options.onNotice("warning", `${sentence} ${kept} goes on in a new file, ${file.path}.`);
     } catch (error) {
       const trouble = `${sentence} Nothing is being recorded, because no other can be begun (${messageOf(error)}).`;
       if (this.#file.trouble !== trouble) this.#options.onNotice("error", trouble);
@@ -292,9 +292,9 @@ export class Recorder {
 const damage = /^SQLITE_(CORRUPT|NOTADB|CONSTRAINT|IOERR_SHORT_READ|ERROR)/;
 
 const endings: Readonly<Record<Ending, (path: string) => string>> = {
-  removed: (path) => `The session file ${path} was removed or moved while it was recorded.`,
-  replaced: (path) => `The session file ${path} was replaced by another while it was recorded.`,
-  overwritten: (path) => `The session file ${path} was written over while it was recorded.`,
-  damaged: (path) => `The session file ${path} is damaged.`,
+  removed: (path) => `The recording file ${path} was removed or moved while it was recorded.`,
+  replaced: (path) => `The recording file ${path} was replaced by another while it was recorded.`,
+  overwritten: (path) => `The recording file ${path} was overwritten while it was recorded.`,
+  damaged: (path) => `The recording file ${path} is damaged.`,
   gap: (path) => `Some events are lost for good, because ${path} could not be written for too long.`,
 };

@@ -321,7 +321,7 @@ export class Sessions {
     if (this.#liveFile(id) !== undefined) {
       throw new LabError(
         "wrong_state",
-        "This session is being recorded: start a new cluster before deleting it.",
+        "This recording is still in progress: start a new cluster before deleting it.",
       );
     }
     this.#release(id);
@@ -390,7 +390,7 @@ export class Sessions {
       await file.copyTo(target, file.meta);
     } catch (error) {
       throw badInput(
-        `The session cannot be written to ${target} (${(error as Error).message}): choose another place.`,
+        `The recording cannot be written to ${target} (${(error as Error).message}): choose another place.`,
       );
     }
     return wanted;
@@ -427,7 +427,7 @@ export class Sessions {
   /** An id must be one of the names in the folder, so `../` is never accepted. */
   #assertExists(id: string): void {
     if (!this.#ids().includes(id)) {
-      throw new LabError("unknown_session", `There is no session "${id}" in this lab.`);
+      throw new LabError("unknown_session", `There is no recording "${id}" in this lab.`);
     }
   }
 

@@ -52,7 +52,12 @@ const timeMsMax = 8.64e15;
 const noteLengthMax = 1_000;
 
 export const badSession = (path: string, why: string, reason?: LabErrorReason): LabError =>
-  new LabError("bad_session_file", `${basename(path)} cannot be opened as a session: ${why}.`, true, reason);
+  new LabError(
+    "bad_session_file",
+    `${basename(path)} cannot be opened as a recording: ${why}.`,
+    true,
+    reason,
+  );
 
 /** Throws LabError when the file does not begin like an SQLite file. */
 export function assertSqlite(path: string): void {
@@ -77,9 +82,9 @@ export function readMeta(path: string, db: Database.Database): StoredMeta {
   }[];
   const isTable = (name: string) =>
     tables.some((entry) => entry.name === name && /^CREATE TABLE/i.test(entry.sql ?? ""));
-  if (!isTable("meta") || !isTable("events")) throw badSession(path, "it holds no session");
+  if (!isTable("meta") || !isTable("events")) throw badSession(path, "it holds no recording");
   if (tables.some((entry) => entry.type === "trigger" || entry.type === "view")) {
-    throw badSession(path, "it holds triggers or views, which no session has");
+    throw badSession(path, "it holds triggers or views, which no recording has");
   }
   const rows = db.prepare("SELECT key, value FROM meta LIMIT 100").raw().all() as [unknown, unknown][];
   const meta = new Map(rows.map(([key, value]) => [String(key), String(value)]));

@@ -72,7 +72,7 @@ export async function runLoad(load: Load): Promise<LoadResult> {
         reject(new Error(`The server on port ${port} closed the connection during the measurement.`)),
       );
       socket.setTimeout(answerMs, () =>
-        socket.destroy(new Error(`The server on port ${port} did not answer within ${answerMs / 1000} s.`)),
+        socket.destroy(new Error(`The server on port ${port} did not respond within ${answerMs / 1000} s.`)),
       );
       socket.on("data", (chunk: string) => {
         text += chunk;

@@ -19,7 +19,7 @@ import { ScenarioError } from "../../shared/text/settings/problem.ts";
 
 const ending = /\.ya?ml$/;
 const noFolder =
-  "A browser does not tell where a file lies: write the full path into the scenario, or play it with lightcone run.";
+  "A browser does not reveal the path of a file: write the full path into the scenario, or play it with lightcone run.";
 
 export class Library {
   /** Files in later folders hide earlier ones of the same name. */

@@ -18,7 +18,7 @@ export const playSimulated =
       return await new Promise<Played>((resolve, reject) => {
         signal.addEventListener("abort", () => reject(new Error("cancelled")));
         worker.on("error", reject);
-        worker.on("exit", () => reject(new Error("The simulation ended before its time.")));
+        worker.on("exit", () => reject(new Error("The simulation ended unexpectedly.")));
         worker.on("message", (message: FromWorker) => {
           if (message.kind === "playing") {
             const { step, of, words } = message;

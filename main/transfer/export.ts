@@ -42,7 +42,7 @@ export async function piecesOf(
 ): Promise<Iterable<string | Uint8Array>> {
   const { format, part, report, warn } = wish;
   if (wish.episodes !== undefined) return episodePiecesOf(session, wish, wish.episodes);
-  if (format === "session") throw badInput("A session file cannot be printed: name a file for it.");
+  if (format === "session") throw badInput("A recording file cannot be printed: name a file for it.");
   if (format === "scenario") return [await scenarioOf(session, part, report, warn)];
   if (isPictureFormat(format)) {
     const { diagramOfSession } = await import("./handouts.ts");

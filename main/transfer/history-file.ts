@@ -94,7 +94,7 @@ export async function checkFileUnder(model: OwnModel, path: string, options: Che
   const { time, memory, name = basename(path) } = options;
   if (isSession(path))
     throw new Error(
-      `${path} is a session: for a model of your own, name the folder of the run, or its history.jsonl.`,
+      `${path} is a recording: for a model of your own, name the folder of the run, or its history.jsonl.`,
     );
   const deadline = performance.now() + time;
   const limits = { states: Math.floor(memory / stateBytes), isTimeUp: () => performance.now() >= deadline };
@@ -174,7 +174,7 @@ interface Read extends Pick<Checked, "history" | "faults" | "timedFaults"> {
 function withoutKeys(verdict: Verdict, keys: readonly string[]): Verdict {
   if (keys.length === 0) return verdict;
   const named = keys.length > 3 ? plural(keys.length, "key") : keys.join(", ");
-  const why = `${named} could not be checked, because this session was recorded without the long values there.`;
+  const why = `${named} could not be checked, because the recording omits the long values there.`;
   if (verdict.verdict !== "valid") return { ...verdict, notes: [...(verdict.notes ?? []), why] };
   return { ...verdict, verdict: "unknown", summary: `All other keys hold, but ${why} ${verdict.summary}` };
 }
@@ -202,7 +202,7 @@ function weakerModel(model: ModelName, history: History, { verdict }: Verdict, l
 function adviseInitial({ value, explains }: LikelyInitial): string {
   const option = `--initial ${typed(value)}`;
   return explains
-    ? `Every answer is explained if ${inShort(value)} was there before its first operation: then check it with ${option}.`
+    ? `Every response is explained if ${inShort(value)} was there before its first operation: then check it with ${option}.`
     : `Nobody wrote ${inShort(value)}, which was read: if it was there before the first operation, say so with ${option}.`;
 }
 
@@ -234,7 +234,7 @@ async function readSession(
   model: ModelName | undefined,
   { warn }: CheckOptions,
 ): Promise<Read> {
-  if (model === undefined) throw new Error("The model of a session is not guessed: name one.");
+  if (model === undefined) throw new Error("The model of a recording is not guessed: name one.");
   const { SessionFile } = await import("../sessions/file.ts");
   const { SessionHistory } = await import("../../shared/checks/recorded/session-history.ts");
   const session = SessionFile.open(resolve(path), true);
@@ -279,7 +279,7 @@ function lookAlikesIn(history: History): string[] {
     const found = [key, input, output].find((text) => typeof text === "string" && lookAlikes.add(text));
     if (found === undefined) continue;
     return [
-      `${inShort(found)} is written in two ways that look the same, its accents apart from their letters or not: they count as two texts.`,
+      `${inShort(found)} appears in two Unicode forms that look the same, with composed and decomposed accents: they count as different strings.`,
     ];
   }
   return [];

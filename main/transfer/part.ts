@@ -20,9 +20,9 @@ export function readPart(
     const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
     if (used > limit / 2)
       throw badInput(
-        `Only ${kept} of ${session.last} events fit into memory: export a shorter time as a session file first.`,
+        `Only ${kept} of ${session.last} events fit into memory: export a shorter time range as a recording first.`,
       );
-    return report({ words: "Reading the session", share });
+    return report({ words: "Reading the recording", share });
   });
 }
 

@@ -18,7 +18,7 @@ export async function writeRecording(
   try {
     file.annotate(annotations);
     for (let from = 0; from < events.length; from += batchEvents) {
-      await report({ words: "Writing the session", share: from / events.length });
+      await report({ words: "Writing the recording", share: from / events.length });
       file.append(events.slice(from, from + batchEvents));
     }
   } finally {

@@ -20,7 +20,7 @@ export async function scenarioOf(
     );
   const manual = new HandEvents(load);
   for (let after = 0; after < session.last; after += batchEvents) {
-    await report({ words: "Reading the session", share: after / session.last });
+    await report({ words: "Reading the recording", share: after / session.last });
     manual.add(session.page(after, batchEvents));
   }
   await report({ words: "Trying the scenario", share: null });

@@ -78,7 +78,7 @@ function shortenLongest(all: readonly Reading[]): number {
 
 const signs: readonly (readonly [RegExp, string])[] = [
   [/^(\x89PNG\r\n|\xff\xd8\xff|GIF8[79]a|RIFF.{4}WEBP)/s, picture],
-  [/^%PDF-/, "is a PDF, not a recording: import the session, page or sketch that it shows"],
+  [/^%PDF-/, "is a PDF, not a recording: import the .lightcone file, page or sketch that it shows"],
   [/^.{257}ustar/s, "is a tar archive: unpack it, and import the files in it"],
   [/^7z\xbc\xaf/, "is a 7z archive: unpack it, and import the files in it"],
   [

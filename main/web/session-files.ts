@@ -61,7 +61,7 @@ async function download(
   const path = join(folder, "copy.lightcone");
   const { sessions } = (await lab.dispatch("session.list", {})) as CommandResults["session.list"];
   const session = sessions.find((known) => known.id === id);
-  if (session === undefined) throw new LabError("unknown_session", `There is no session "${id}".`);
+  if (session === undefined) throw new LabError("unknown_session", `There is no recording "${id}".`);
   await lab.dispatch("session.export", { session: id, path });
   const name = encodeURIComponent(sessionFileName(session.name));
   response.writeHead(200, {
@@ -93,7 +93,7 @@ async function* limited(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let bytes = 0;
   for await (const chunk of chunks) {
     bytes += chunk.length;
-    if (bytes > sessionFileBytesMax) throw badInput("A session file may hold at most 4 GiB.");
+    if (bytes > sessionFileBytesMax) throw badInput("A recording may hold at most 4 GiB.");
     yield chunk;
   }
 }

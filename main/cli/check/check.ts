@@ -45,7 +45,7 @@ export function checkCommand(): Command {
     .addArgument(
       new Argument(
         "<history>",
-        "JSON, Jepsen's history.edn or history.txt, packed with gzip or not, a session (.lightcone), or the folder of a run",
+        "JSON, Jepsen's history.edn or history.txt, optionally gzipped; a recording (.lightcone); or the folder of a run",
       ),
     )
     .addOption(
@@ -69,7 +69,7 @@ export function checkCommand(): Command {
     .addOption(
       new Option(
         "--memory <size>",
-        `give up rather than use more than this, beyond a base of ${baseMb} MB: 512M, 2G`,
+        `give up if the check needs more memory than this, beyond a base of ${baseMb} MB: 512M, 2G`,
       )
         .argParser(memorySize)
         .default(usualLimits.memory, "512M for the search, and Node's heap for the history"),
@@ -77,14 +77,14 @@ export function checkCommand(): Command {
     .addOption(
       new Option(
         "--initial <value>",
-        "what each object held before the first operation: 0, red, [1,2], '\"0\"' for a text",
+        "the initial value of each object: 0, red, [1,2], or '\"0\"' for a string",
       ).argParser(givenValue),
     )
     .addOption(new Option("--total <amount>", "for bank: the sum of all balances").argParser(givenValue))
     .addOption(
       new Option(
         "--order <by>",
-        "what says which line came first, where the file is in doubt: their places, or the time or index in them",
+        "how to order the lines if the file is ambiguous: by their position in the file, their time or their index",
       ).choices(lineOrders),
     )
     .option(
@@ -195,11 +195,11 @@ A line of the history is an invocation or a return:
   {"process":1,"type":"invoke","f":"read","key":"x","time":3000,"index":2}
   {"process":1,"type":"ok","f":"read","key":"x","value":1,"time":4100,"index":3}
   type   invoke, ok, fail (certainly did not happen), info (may have happened)
-  value  what was asked, and after ok what was answered
+  value  the argument of an invoke, or the result of an ok
   time   nanoseconds since the beginning; without an index it never runs backwards
-  token  the name under which a write is repeated: all its attempts are one write
+  token  an idempotency key: all attempts with the same token are one write
   key, value, time, index and token may be left out. A process does one operation at a time.
-  A read that finds nothing answers null; one that finds concurrent versions answers with the list of them.`;
+  A read that finds nothing returns null. A read that finds concurrent versions returns them as a list.`;
 
 const headlineOf = ({ summary }: Verdict, { findings }: Report): string =>
   findings[0]!.explanation?.answer ?? summary;

@@ -7,8 +7,11 @@ import { listOf } from "../typed-values.ts";
 export const consistencyModelsOption = (): Option =>
   new Option(
     "--consistency-models <names>",
-    `what transactions must satisfy, as a comma list (default: ${consistencyDefault})`,
+    `the consistency models that transactions must satisfy, comma-separated (default: ${consistencyDefault})`,
   ).argParser(listOf(choiceOf(consistencyModels)));
 
 export const maelstromRulesOption = (): Option =>
-  new Option("--maelstrom-rules", "judge by Maelstrom's rules, which ask for less evidence and pass more");
+  new Option(
+    "--maelstrom-rules",
+    "judge by Maelstrom's rules, which require less evidence, so more histories pass",
+  );

@@ -108,7 +108,7 @@ const lockRetryMs = 1_000;
 const huntHelp = `
 Exit code 0: every run held. 1: a run violated an expectation. 2: some runs could not be judged, a property under "sometimes" was never true, or the hunt was interrupted or could not start.
 
-Real servers and programs cannot be simulated, so their scenario is played on real processes, with fewer seeds and jobs, or with --time until that is up. A seed repeats its faults, not the run, so a failed run is kept as it is. The hunt then tries fewer operations, fewer faults and a shorter load, and says how often the smallest plan fails in new runs. That takes at most --budget runs, and stays within --time. --minimise 0 leaves it out.
+Real servers and programs cannot be simulated, so their scenario runs on real processes, with fewer seeds and jobs, or until --time has elapsed. A seed reproduces the faults but not the exact run, so a failed run is kept as it is. The hunt then tries fewer operations, fewer faults and a shorter load, and says how often the smallest plan fails in new runs. That takes at most --budget runs, and stays within --time. --minimise 0 skips this step.
 
 With the folder of a failed "run" or "maelstrom test", the hunt does not search. It shrinks that failure.
 
@@ -117,7 +117,7 @@ With the folder of a failed "run" or "maelstrom test", the hunt does not search.
 With --shard auto or --resume-or-begin, the exit codes are those for batch engines:
   0  finished, and every run held
   1  finished, and a run violated an expectation
-  2  a wrong flag or file, which no retry mends
+  2  a wrong flag or file, so a retry will not help
   3  not finished, whatever was found: run it again
   4  finished, and some runs could not be judged, or a property under "sometimes" was never true`;
 
@@ -151,13 +151,16 @@ export function huntCommand(version: string): Command {
     )
     .option(
       "--jobs <count>",
-      `runs at a time (default: one per core that the container or Slurm allows, which is also the most; on real processes, ${realJobsText})`,
+      `number of parallel runs (default: one per core that the container or Slurm allows, which is also the most; on real processes, ${realJobsText})`,
       wholeNumber(1),
     )
     .option("--time <duration>", "end after this long, like 10m", timeLimit(1))
-    .option("--collect", "go on after a failure and collect them all, in groups")
+    .option("--collect", "continue after a failure, and group all failures")
     .addOption(
-      new Option("--shard <i/n>", "only the ith of every n seeds; auto or auto/n asks the batch engine")
+      new Option(
+        "--shard <i/n>",
+        "run only shard i of n (every nth seed); auto or auto/n reads the shard from the batch engine",
+      )
         .argParser(
           parsed(
             parseShardFlag,
@@ -166,18 +169,18 @@ export function huntCommand(version: string): Command {
         )
         .default({ index: 1, of: 1 }, "1/1"),
     )
-    .option("--resume", "go on with the hunt in the folder")
+    .option("--resume", "resume the hunt in the folder")
     .addOption(
       new Option(
         "--resume-or-begin",
-        "go on with the hunt in the folder, or begin it if there is none",
+        "resume the hunt in the folder, or begin it if there is none",
       ).conflicts(["resume", "force"]),
     )
     .option("--out <folder>", `where the hunt is kept (default: ${usualFolder("<scenario>")})`)
     .option("--force", "start over in a folder that holds a hunt; the old hunt is set aside")
     .option(
       "--minimise <count>",
-      "failures to minimise, at most (without --collect only the first)",
+      "the maximum number of failures to minimise (without --collect only the first)",
       wholeNumber(0),
       3,
     )
@@ -214,7 +217,7 @@ function mergeCommand(version: string): Command {
     return withJunit(flags.junit, folders[0]!, async (report) => runMerge(folders, flags, version, report));
   };
   return new Command("merge")
-    .description("Make one hunt of its shards: name the gaps, and group the failures")
+    .description("Merge the shards of a hunt: list the missing seeds, and group the failures")
     .usage("[options] <folders...>")
     .argument("[folders...]", "folders of shards, or folders that hold them", (text, before?: string[]) => [
       ...(before ?? []),
@@ -298,7 +301,7 @@ async function huntNamed(
     tell(`${file} expects nothing, so only a crash of the code can be found.`);
   }
   if (flags.force === true && flags.resume === true) {
-    throw new Error("--force starts over and --resume goes on: use only one of them.");
+    throw new Error("--force starts over and --resume continues: use only one of them.");
   }
   const { source, ...place } = placeOf(named, flags);
   const { shard, folder } = place;
@@ -429,7 +432,7 @@ async function huntInTurn(
     }
     if (tries === 1)
       tell(
-        `Another hunt is at work in ${folder}: waiting for its end. If its machine is gone, delete ${join(folder, lockName)}.`,
+        `Another hunt is running in ${folder}: waiting for it to end. If its machine is gone, delete ${join(folder, lockName)}.`,
       );
     await sleep(lockRetryMs);
   }
@@ -559,7 +562,7 @@ function stoppedTexts({ progress: { done, total, failures }, ended }: Outcome, f
   const end = isBatch(flags) ? "its last seed" : "its last seed, or its --time after at least one seed";
   return [
     `No violation in ${plural(done, "seed")}; ${total - done} not tried.`,
-    `A hunt can pass only at the end that it was given: ${end}.`,
+    `A hunt can pass only if it reaches its planned end: ${end}.`,
   ];
 }
 

@@ -30,7 +30,7 @@ interface KeepFlags {
 }
 
 const keepHelp = `
-The new file has the run's seed, and names your application by paths that count from its own folder. So write it where it is to stay. It never replaces a file, and nothing is run.
+The new file has the run's seed, and refers to your application by paths relative to the file's own folder, so write it to its final location. It never replaces a file, and nothing is run.
 
 Exit code 0: the file is written. 2: it is not.`;
 
@@ -50,7 +50,7 @@ function keep(typed: string, file: string, flags: KeepFlags, version: string): v
   if (!/\.ya?ml$/i.test(file))
     throw badInput(`${file} is not the name of a scenario: let it end in ".yaml".`);
   if (isResult(file))
-    throw badInput(`Lightcone may replace the folder of ${file}: name a place among your own files.`);
+    throw badInput(`Lightcone may replace the folder of ${file}: choose a path among your own files.`);
   const folder = isHuntFolder(typed) ? onlyFailureIn(typed) : typed;
   const kept = keptScenario(folder, file, flags.algorithm);
   writeNew(file, kept.text);
@@ -129,11 +129,14 @@ function warningsOf({ run, scenario, paths, rate }: KeptScenario, file: string, 
       "How often this plan fails was not measured, so as a test it may miss the bug.",
     ...paths
       .filter((path) => !isWithin(project, path))
-      .map((path) => `${path} is outside ${project}, so a copy of that folder does not test its own.`),
+      .map(
+        (path) =>
+          `${path} is outside ${project}, so a copy of that folder would still test the original file.`,
+      ),
     run.version !== version &&
       `Lightcone ${run.version} made the run, so see whether this version fails too.`,
     Boolean(scenario.byHand) &&
-      'Its steps name single messages. If the mended code sends others, the verdict is "unknown": then hunt again.',
+      'Its steps name single messages. If the fixed code sends others, the verdict is "unknown": then hunt again.',
   ].filter((text) => text !== false);
 }
 

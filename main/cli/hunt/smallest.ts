@@ -31,7 +31,7 @@ function rateText(plan: SmallestPlan): string {
     failedOtherwise > 0 && `${failedOtherwise} failed in another way`,
     unjudged > 0 && `${unjudged} had no verdict`,
     failed < runs && otherRuns > 0 && `other plans did no better in ${plural(otherRuns, "run")}`,
-    isCutShort && "--resume makes more",
+    isCutShort && "--resume adds more runs",
   ]
     .filter((part) => part !== false)
     .join("; ");

@@ -61,7 +61,7 @@ function jsonParams(text: string): unknown {
 
 export function callCommand(): Command {
   return new Command("call")
-    .addArgument(new Argument("<command>", "what to do").choices(names))
+    .addArgument(new Argument("<command>", "the name of the lab command").choices(names))
     .argument("[params...]", `its parameters, like node=node-3, or as JSON, like '{"node":"node-3"}'`)
     .option("--data-dir <dir>", "the running lab's data directory", defaultDataDir())
     .action(async (command: CommandName, args: string[], options: { dataDir: string }) => {

@@ -118,12 +118,12 @@ export function labCommand(version: string): Command {
   return lab
     .argument(
       "[files...]",
-      "an algorithm to run, or session files or folders of runs to open; with only those no cluster starts, unless --nodes, --kind, --system, --settings, --preset, --consistency, --resume or --join is given",
+      "an algorithm to run, or recordings or run folders to open; opening these starts no cluster, unless --nodes, --kind, --system, --settings, --preset, --consistency, --resume or --join is given",
       (text, before?: string[]) => [...(before ?? []), namesFiles() ? fileArgument(text) : text],
     )
     .option(
       "--nodes <count>",
-      `nodes to start with, or names like A,B,C (default: ${usualNodes}, or those of the algorithm or system)`,
+      `the number of nodes, or their names like A,B,C (default: ${usualNodes}, or those of the algorithm or system)`,
       (text) => (text.includes(",") ? nodeNames(text) : wholeNumber(1, 32)(text)),
     )
     .addOption(nodeKindOption())
@@ -135,7 +135,7 @@ export function labCommand(version: string): Command {
     .addOption(
       new Option(
         "--preset <name>",
-        "speed of failure detection: fast on one machine, as on a LAN, slow enough to watch",
+        "speed of failure detection: fast (for one machine), as on a LAN, or slow enough to watch",
       )
         .choices(presets)
         .default("lab"),
@@ -143,36 +143,36 @@ export function labCommand(version: string): Command {
     .addOption(
       kindOption(
         "--consistency",
-        "of requests that name none; strong ones go through Raft",
+        "default consistency of requests; strong requests go through Raft",
         clusterConsistencies,
         "eventual",
       ),
     )
-    .option("--data-dir <dir>", "where clusters and sessions are kept", defaultDataDir())
+    .option("--data-dir <dir>", "where clusters and recordings are kept", defaultDataDir())
     .addOption(
       new Option(
         "--resume [cluster]",
-        "go on with the last cluster, its nodes, data and settings, or with the one named; real servers begin with empty folders",
+        "resume the last cluster, or the named one, with its nodes, data and settings; real servers start with empty data directories",
       ).conflicts(["nodes", "kind", "settings", "preset", "consistency", "clockStore", ...storageNames]),
     )
     .addOption(allowCodeOption("a resumed cluster"))
     .addOption(
       new Option(
         "--join <address>",
-        "watch a cluster that runs already, at HOST:PORT of any node; repeat it for port forwards",
+        "watch a cluster that is already running, at HOST:PORT of any node; repeat it for port forwards",
       )
         .argParser((text, before?: string[]) => [...(before ?? []), text])
         .conflicts(flagsAgainstJoin.map((name) => new Option(`--${name}`).attributeName())),
     )
     .option(
       "--port <port>",
-      `port of the browser host (default: ${usualPort}, or a free one)`,
+      `port on which the lab serves its window (default: ${usualPort}, or a free one)`,
       wholeNumber(1, 65_535),
     )
     .addOption(
       new Option(
         "--listen <address>",
-        `address of the browser host; 0.0.0.0 is for a container (default: ${usualAddress})`,
+        `address on which the lab serves its window; 0.0.0.0 is for a container (default: ${usualAddress})`,
       ).choices(listenAddresses),
     )
     .option(
@@ -195,14 +195,17 @@ export function labCommand(version: string): Command {
     )
     .option(
       "--load <number>",
-      `operations a second of a load that starts with the cluster, 0 for none (default: ${withAndWithoutWindow(startRateOf)})`,
+      `operations per second of the background load that starts with the cluster, 0 for none (default: ${withAndWithoutWindow(startRateOf)})`,
       loadRate,
     )
-    .option("--no-open", "open neither a browser nor, unless --host says so, the desktop window")
+    .option(
+      "--no-open",
+      "do not open a browser, or the desktop window unless --host asks for it; also changes the defaults of --pace and --load",
+    )
     .addOption(
       new Option(
         "--host <kind>",
-        "where to show it; the npm package has only the browser (default: desktop where possible)",
+        "where to show the window; the npm package has only the browser (default: desktop where possible)",
       ).choices(["desktop", "browser"]),
     )
     .action(async (named: string[], _options: unknown, command: Command) => {
@@ -270,7 +273,7 @@ function endRefused(error: unknown): never {
 /** Like `lightcone node`, it takes an algorithm's file beside its choices. */
 function nodeKindOption(): Option {
   const names = kinds.map(({ name }) => name);
-  const option = kindOption("--kind", "of the nodes", names, "store");
+  const option = kindOption("--kind", "the kind of node to run", names, "store");
   const chosen = option.parseArg!.bind(option);
   return option.argParser((text) => (isAlgorithmFile(text) ? fileArgument(text) : chosen(text, "")));
 }
@@ -487,7 +490,7 @@ async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
     await begun;
     if (ending !== null) return;
     print(
-      `${await describeCluster(lab)} Sessions are kept in ${join(flags.dataDir, "sessions")}. Ctrl+C ends the lab.`,
+      `${await describeCluster(lab)} Recordings are kept in ${join(flags.dataDir, "sessions")}. Ctrl+C ends the lab.`,
       ...describeAddresses(await ask(lab, "lab.state")),
       ...(await describeDiskUse(lab)),
       ...(isClosedToBrowsers(flags.port) ? [closedPort] : []),

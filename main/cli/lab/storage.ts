@@ -77,9 +77,9 @@ export function addStorageFlags(command: Command): Command {
       kindOption("--snapshots", "where nodes keep snapshots", snapshotKinds, storageDefaults.snapshots),
     )
     .addOption(
-      kindOption("--sync", "when a commit is flushed to the disk", syncPolicies, storageDefaults.sync),
+      kindOption("--sync", "when a commit is flushed to disk (fsync)", syncPolicies, storageDefaults.sync),
     )
     .addOption(
-      kindOption("--recovery", "what a start does about damage", recoveryModes, storageDefaults.recovery),
+      kindOption("--recovery", "how to recover from a damaged log", recoveryModes, storageDefaults.recovery),
     );
 }

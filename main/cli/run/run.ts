@@ -42,7 +42,11 @@ const offer: Offer = {
 };
 
 export function runCommand(version: string): Command {
-  return runCommandFor("run", "the seed of storm and load; processes and networks stay unpredictable", offer)
+  return runCommandFor(
+    "run",
+    "the seed of the storm and the load; real processes and networks are still nondeterministic",
+    offer,
+  )
     .addHelpText(
       "after",
       "\nExit code 0: every expectation holds. 1: one is violated. 2: unknown, or the file cannot be used.",

@@ -23,7 +23,7 @@ export interface ScenarioFlags extends CodeFlags {
 export const settingsOption = (): Option =>
   new Option(
     "--settings <json>",
-    "for an algorithm: other assumptions, nodes or options than its file has",
+    "for an algorithm: override the assumptions, nodes or options in its file",
   ).argParser(
     parsed(
       (text) => settingsFlagSchema.safeParse(text).data ?? null,

@@ -39,7 +39,10 @@ export const runCommandFor = (name: string, aboutSeed: string, offer: Offer): Co
   new ScenarioCommand(name, offer)
     .argument("<file>", scenarioOrAlgorithm)
     .option("--seed <number>", `${aboutSeed}; without it, a scenario's "seed" comes first`, parseSeed, 1)
-    .option("--out <folder>", `where the run is left (default: ${usualRunFolder("<scenario>", "<seed>")})`)
+    .option(
+      "--out <folder>",
+      `the output folder of the run (default: ${usualRunFolder("<scenario>", "<seed>")})`,
+    )
     .option("--force", "use the folder even if it holds something else, which is set aside")
     .addOption(settingsOption())
     .addOption(allowCodeOption())

@@ -57,11 +57,11 @@ const offer: Offer = {
 };
 
 export function simulateCommand(version: string): Command {
-  return runCommandFor("simulate", "the seed of everything random", offer)
+  return runCommandFor("simulate", "the seed of all random choices", offer)
     .option("--expect-sha256 <hash>", "fail when the trace has another hash")
     .option("--compare <folder>", "show the first event at which this run differs from the one in the folder")
     .option("--rare-paths", "switch rare paths on by seed, as a hunt does (default: unless it is a lesson)")
-    .option("--no-rare-paths", "leave them off")
+    .option("--no-rare-paths", "do not switch rare paths on")
     .option(
       "--write-scenario <file>",
       "for an algorithm: write its default scenario to edit, and run nothing",

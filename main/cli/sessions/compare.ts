@@ -50,7 +50,7 @@ export function compareCommand(version: string): Command {
   return new Command("compare")
     .argument(
       "[left]",
-      "a session file (.lightcone), or the folder of a run; for --with also a scenario",
+      "a recording (.lightcone), or the folder of a run; for --with also a scenario",
       typedPath,
     )
     .argument("[right]", "the run to compare it with", typedPath)
@@ -61,7 +61,7 @@ export function compareCommand(version: string): Command {
     )
     .addOption(new Option("--kind <kind>", "only differences of this kind").choices(differenceKinds))
     .option("--background", "also compare probes, rumours and housekeeping")
-    .option("--limit <count>", "print at most so many differences", wholeNumber(0), 50)
+    .option("--limit <count>", "the maximum number of differences to print", wholeNumber(0), 50)
     .addOption(
       new Option(
         "--with <setting>",
@@ -87,7 +87,7 @@ export function compareCommand(version: string): Command {
       refusing(async (left: string | undefined, right: string | undefined, flags: CompareFlags) => {
         if (flags.with !== undefined) {
           if (left === undefined || right !== undefined)
-            throw badInput("--with needs one scenario or session.");
+            throw badInput("--with needs one scenario or recording.");
           return compareSettings(left, flags);
         }
         const stray = (["seeds", "output", "save", "force"] as const).find((name) => name in flags);
@@ -99,7 +99,7 @@ export function compareCommand(version: string): Command {
           withRun(left, (one) => withRun(right, (other) => report({ left: one, right: other }, flags)));
         else
           throw badInput(
-            "Name either two sessions, or one pair with --pair. To try other settings on one, add --with.",
+            "Name either two recordings, or one pair with --pair. To try other settings on one, add --with.",
           );
       }),
     );

@@ -32,12 +32,12 @@ import { withoutExplanation } from "../../../shared/trace/proof.ts";
 export function sessionsCommand(): Command {
   return new Command("sessions")
     .option("--data-dir <dir>", "the lab's data directory", defaultDataDir())
-    .option("--json", "print one JSON object a line")
+    .option("--json", "print one JSON object per line")
     .action(
       refusing((options: { dataDir: string; json?: boolean }) => {
         const sessions = sessionsIn(options.dataDir);
         if (options.json) for (const session of sessions) printJson(session);
-        else if (sessions.length === 0) tell(`There are no sessions in ${options.dataDir} yet.`);
+        else if (sessions.length === 0) tell(`There are no recordings in ${options.dataDir} yet.`);
         else print(...table(sessions));
       }),
     );
@@ -46,7 +46,7 @@ export function sessionsCommand(): Command {
 function sessionsIn(dataDir: string): SessionInfo[] {
   const dir = join(dataDir, "sessions");
   if (!existsSync(dir)) {
-    throw badInput(`There are no sessions in ${dataDir}: no lab has run there yet.`);
+    throw badInput(`There are no recordings in ${dataDir}: no lab has run there yet.`);
   }
   return new Sessions(dir, "").list();
 }
@@ -97,20 +97,25 @@ const queryLines = [
 
 export function eventsCommand(): Command {
   return new Command("events")
-    .argument("<file>", "a session file (.lightcone), or the folder of a run")
+    .argument("<file>", "a recording (.lightcone), or the folder of a run")
     .option("--filter <query>", "only events that match the query; see below")
     .option(
       "--node <id>",
-      "only this lane, by its id or its name in an imported file (lab for the lab's own acts)",
+      "only this lane, by its id or its name in an imported file (lab for the lab's own actions)",
     )
-    .addOption(new Option("--op <kind>", "only this kind of work").choices(operations))
+    .addOption(new Option("--op <kind>", "only this kind of operation").choices(operations))
     .option("--key <key>", "only this key")
-    .option("--request <id>", "only what was done for this request, or the events of this trace")
+    .option("--request <id>", "only the events of this request or trace")
     .option("--no-membership", "leave out probes and rumours, or the heartbeats of real servers")
-    .option("--mismatches", "only events whose clock contradicts what truly happened before")
-    .option("--json", "print one JSON object a line")
+    .option("--mismatches", "only events whose clock contradicts the true happened-before order")
+    .option("--json", "print one JSON object per line")
     .option("--sentences", "describe each event in sentences, with its causes and effects")
-    .option("--limit <count>", "stop after so many", wholeNumber(1), Number.POSITIVE_INFINITY)
+    .option(
+      "--limit <count>",
+      "the maximum number of events to print",
+      wholeNumber(1),
+      Number.POSITIVE_INFINITY,
+    )
     .addHelpText("after", queryLines.join("\n"))
     .action(
       refusing((file: string, flags: EventFlags) =>

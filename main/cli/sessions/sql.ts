@@ -8,9 +8,9 @@ import { refusing } from "../refuse.ts";
 
 export function sqlCommand(): Command {
   return new Command("sql")
-    .argument("<file>", "a session file (.lightcone), or the folder of a run")
+    .argument("<file>", "a recording (.lightcone), or the folder of a run")
     .argument("<query>", "one SELECT statement of SQLite")
-    .option("--json", "print one JSON object a row")
+    .option("--json", "print one JSON object per row")
     .addHelpText("after", `\nThe table "events" has the columns\n  ${eventColumns.join(", ")}`)
     .action(
       refusing((file: string, sql: string, { json }: { json?: boolean }) => {

@@ -42,25 +42,20 @@ const size = parsed((text) => parseBytes(text, 1000), "a size like 500M or 2G");
 export function tidyCommand(): Command {
   return new Command("tidy")
     .option("--data-dir <dir>", "the lab's data directory", defaultDataDir())
-    .option(
-      "--older-than <age>",
-      "only data that was begun longer ago than this, such as 12h, 30d or 2w",
-      age,
-      0,
-    )
+    .option("--older-than <age>", "only data that is older than this, such as 12h, 30d or 2w", age, 0)
     .option(
       "--down-to <size>",
       "delete the oldest first, until the rest takes no more than this, such as 500M",
       size,
     )
-    .option("--recordings", "delete recorded sessions too")
-    .option("--dry-run", "only show what would go")
-    .option("--force", "do not ask")
+    .option("--recordings", "delete recordings too")
+    .option("--dry-run", "only show what would be deleted")
+    .option("--force", "do not ask for confirmation")
     .option("--json", "print one JSON object; nothing is asked, and nothing deleted without --force")
     .addHelpText(
       "after",
       `
-The newest cluster stays: "lightcone lab --resume" goes on with it.`,
+The newest cluster is kept, so that "lightcone lab --resume" can resume it.`,
     )
     .action(tidy);
 }

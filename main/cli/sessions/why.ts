@@ -47,7 +47,7 @@ interface WhyFlags {
 
 export function whyCommand(): Command {
   return new Command("why")
-    .argument("<file>", "a session file (.lightcone), or the folder of a run")
+    .argument("<file>", "a recording (.lightcone), or the folder of a run")
     .argument("[event]", "the number of an event, or a query as in events --filter")
     .argument("[other]", "a second event: find the shortest causal path between the two")
     .option("--data-only", "a path may use only messages that carry data, not gossip")
@@ -57,7 +57,7 @@ export function whyCommand(): Command {
         .choices(Object.keys(models))
         .conflicts("verdict"),
     )
-    .option("--json", "print one JSON object a line")
+    .option("--json", "print one JSON object per line")
     .action(
       refusing((file: string, event: string | undefined, other: string | undefined, flags: WhyFlags) => {
         if (event !== undefined && (flags.verdict || flags.model))
@@ -119,7 +119,7 @@ function explainEvent(inquiry: Inquiry, event: RecordedEvent): Explanation[] {
   const named = causes.map(({ id }) =>
     claiming(
       guesses.some(({ events }) => events[0] === id)
-        ? `Event ${id}, by a guess of the import.`
+        ? `Event ${id}, as guessed by the import.`
         : `Event ${id}.`,
       // A loss and an act of the lab lie on no chain of messages.
       event.type === "lost" || event.node === labLane
@@ -190,7 +190,7 @@ function resultsBeside(session: string): z.infer<typeof resultsSchema>["results"
   const verdict = readJsonFile(path, resultsSchema);
   if (verdict !== undefined) return verdict.results;
   throw badInput(
-    `${path} is missing or damaged: name the folder of a run, or check the session with --model.`,
+    `${path} is missing or damaged: name the folder of a run, or check the recording with --model.`,
   );
 }
 

@@ -10,7 +10,7 @@ const entriesShown = 8;
 
 const meaning = "The node cannot know which timestamps it has given out.";
 const advice =
-  'Put a good copy there, as JSON like {"node-1":42} with a counter that was never reached. Or start the node: unless it is told --recovery=strict, it takes the clock of its log and skips a million.';
+  'Replace the file with JSON like {"node-1":42}, with a counter that the node never reached. Or start the node: without --recovery=strict, it takes the clock from its log and advances it by a million.';
 
 /** Throws what the file system throws. */
 export function checkClock(path: string, file: string): FileReport {
@@ -18,7 +18,7 @@ export function checkClock(path: string, file: string): FileReport {
   const decoded =
     size > bytesMax ? { problem: "is far too long for a clock" } : readClockFile(new RealDisk(), path);
   const about = { file, what: "clock", bytes: size } as const;
-  if (decoded === null) return fileReport(about, "gone meanwhile");
+  if (decoded === null) return fileReport(about, "deleted during the check");
   if ("clock" in decoded) return fileReport(about, contentsOf(decoded.clock));
   const message = `The vector clock in ${file} ${decoded.problem}.`;
   return fileReport(about, "", [

@@ -23,9 +23,9 @@ export interface CheckedDatabase {
 /** Number of problems that are printed in full. */
 const problemsMax = 20;
 
-const meaning = "What lies in the damaged pages cannot be trusted; other parts may be whole.";
+const meaning = "The data in the damaged pages cannot be trusted; other parts may be intact.";
 const advice =
-  "Where other nodes have the data, start the node with one of them as --seed-node: it sets the file aside and is filled again. Alone, start it with --recovery=salvage to keep what can still be read, or restore a snapshot with lightcone restore.";
+  "If other nodes have the data, start the node with one of them as --seed-node: it sets the file aside and resyncs. Otherwise, start it with --recovery=salvage to keep what can still be read, or restore a snapshot with lightcone restore.";
 
 const failed = (report: FileReport): CheckedDatabase => ({ report, owner: null, opened: null });
 

@@ -15,18 +15,18 @@ export function reportsOfLog({ segments, damage }: LogScan, what: FileReport["wh
 }
 
 const meanings: Record<Exclude<DamageKind, "torn-tail">, string> = {
-  corrupt: "The transactions in this place cannot be read any more.",
+  corrupt: "The transactions at this position cannot be read any more.",
   truncated: "The end of the file is gone, with all transactions that were in it.",
-  gap: "Whole transactions are missing between two that are sound.",
-  "missing-segment": "A file of the series is gone, and all of its transactions with it.",
+  gap: "Whole transactions are missing between two intact transactions.",
+  "missing-segment": "A log segment is missing, with all of its transactions.",
   stale:
-    "A record of an earlier use of the file, or of another one, lies where a record of this log should be.",
+    "A stale record, from an earlier use of this file or from another file, is where a record of this log should be.",
   "bad-header":
-    "The head says whose file it is, and cannot be read. The records themselves can still be read.",
+    "The header, which says whose file this is, cannot be read. The records themselves can still be read.",
 };
 
 const ways =
-  "Where other nodes have the data, start the node as usual: it fetches what it lost from them. Alone, start it with --recovery=truncate (everything before the damage) or --recovery=salvage (everything that is sound). A copy of everything is kept in set-aside. Where a sound snapshot was taken after the damaged transactions, nothing is lost and nothing need be done.";
+  "If other nodes have the data, start the node as usual: it fetches what it lost from them. Otherwise, start it with --recovery=truncate (keeps everything before the damage) or --recovery=salvage (keeps everything that is intact). A copy of everything is kept in set-aside. If an intact snapshot was taken after the damaged transactions, nothing is lost and nothing need be done.";
 
 /**
  * Explains what damage to a log means for the data, and what to do about it, for readers of `validate`.

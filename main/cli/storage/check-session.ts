@@ -42,12 +42,12 @@ export function checkSessionFile(path: string): FileReport {
     } finally {
       session.close();
     }
-    const contents = `a session with ${plural(last, "event")}`;
+    const contents = `a recording with ${plural(last, "event")}`;
     if (!isChecksumValid) return fileReport(about, contents, [finding("checksum", note!)]);
     return { ...fileReport(about, contents), remarks: [...(note === null ? [] : [note]), ...gaps] };
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     if (!isDamage(error)) return unreadable(about, error.message);
-    return fileReport(about, "not a readable session", [finding("database", error.message)]);
+    return fileReport(about, "not a readable recording", [finding("database", error.message)]);
   }
 }

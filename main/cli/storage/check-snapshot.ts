@@ -18,7 +18,7 @@ export interface CheckedSnapshot {
   readonly owner: LogOwner | null;
 }
 
-const meaning = "A start skips it, and uses an older snapshot or the log alone.";
+const meaning = "The node skips it at startup, and uses an older snapshot or the log alone.";
 const advice =
   "Nothing is lost while the log still goes back to an older snapshot or to its beginning; take a new one with lightcone snapshot.";
 

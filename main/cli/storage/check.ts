@@ -52,7 +52,7 @@ export async function check(target: Target, hooks: CheckHooks): Promise<Report> 
     files,
     remarks: strangers.map(
       ({ node, cluster }) =>
-        `Some of its files belong to ${node} of cluster "${cluster}": a start refuses that.`,
+        `Some of its files belong to ${node} of cluster "${cluster}", so the node will refuse to start.`,
     ),
   };
 }

@@ -32,9 +32,9 @@ export function inspectCommand(): Command {
     .option("--key <key>", "only this key")
     .option("--from <position>", "only from this transaction on", wholeNumber(1))
     .option("--to <position>", "only up to this transaction", wholeNumber(1))
-    .option("--limit <count>", "stop after so many records", wholeNumber(1))
+    .option("--limit <count>", "the maximum number of records to print", wholeNumber(1))
     .option("--records", "print the records themselves, in the order of the log")
-    .option("--json", "print JSON: one object, or with --records one a line")
+    .option("--json", "print JSON: one object, or with --records one per line")
     .addHelpText("after", helpText)
     .action(
       refusing((path: string, flags: InspectFlags) =>
@@ -44,9 +44,9 @@ export function inspectCommand(): Command {
 }
 
 const helpText = `
-A record is one change of one row. Transactions are numbered from 1; all records of one have its number.
+A record is one change of one row. Transactions are numbered from 1; each record has the number of its transaction.
 Long rows are truncated, except with --json. Set-aside data includes the rows that only its snapshots hold.
-Damage is shown where it lies; lightcone validate says what it means and ends with 1 when there is any.`;
+Damage is shown at its position; lightcone validate explains it, and exits with 1 if there is any.`;
 
 async function inspectOne(path: string, flags: InspectFlags): Promise<void> {
   const target = targetAt(path);

@@ -70,7 +70,7 @@ function moduleLines({ modules }: LogSummary): string[] {
   );
   return rows.length === 0
     ? []
-    : aligned([["module", "version", "table", "mutations", "of them gone"], ...rows]);
+    : aligned([["module", "version", "table", "mutations", "deletions"], ...rows]);
 }
 
 const versionText = (versions: readonly number[]) => (versions.length === 0 ? "none" : versions.join(", "));

@@ -18,7 +18,7 @@ export function validateCommand(): Command {
   return new Command("validate")
     .argument(
       "<path>",
-      "a data directory, its log, a log segment, a snapshot, a clock file, node.db, a session or a system file",
+      "a data directory, its log, a log segment, a snapshot, a clock file, node.db, a recording or a system file",
     )
     .option("--json", "print everything as one JSON object")
     .addHelpText("after", helpText)
@@ -35,10 +35,10 @@ export function validateCommand(): Command {
 }
 
 const helpText = `
-Every checksum is compared, and nothing is changed. The node may be running.
+Every checksum is verified, and nothing is changed. The node may be running.
 
 An unfinished last write (a torn tail) is not damage: it was never acknowledged, and the next start cuts it off.
-What each kind of damage means and how to go on stands in the recovery guide:
+The recovery guide explains each kind of damage and how to recover from it:
 ${installedPath("docs", "recovery.md")}
 
 For a system file (.yaml), it prints the first mistake, or the commands and files of each node. Nothing is started.`;
@@ -50,8 +50,7 @@ function checkHooks(): CheckHooks {
   return {
     pause: async () => {
       await setImmediate();
-      if (interrupt.aborted)
-        throw new Error("Interrupted: not everything was looked at, so nothing can be said.");
+      if (interrupt.aborted) throw new Error("Interrupted: the check is incomplete, so there is no verdict.");
     },
     progress: (text) => {
       if (!process.stderr.isTTY || performance.now() - reportedAt < progressMs) return;

@@ -44,7 +44,7 @@ interface ExportFlags extends SessionPart, PictureFlags, CodeFlags {
 const about = formatNames
   .map((name) => `  ${name.padEnd(9)} .${allFormats[name].extension.padEnd(11)} ${allFormats[name].about}`)
   .join("\n");
-const pictures = `A lesson or sketch gives its slides as pdf, svg and png. Any other session gives a summary
+const pictures = `A lesson or sketch gives its slides as pdf, svg and png. Any other recording gives a summary
 and a page for each episode that matters. --diagram, --width and every option that chooses a
 part give one diagram instead, and so does a single svg or png file.`;
 
@@ -52,7 +52,7 @@ export function exportCommand(version: string): Command {
   return new ScenarioCommand("export", inputOffer)
     .argument(
       "<file>",
-      "a session file, the folder of a run, a scenario file, an algorithm, the name of a lesson, or a sketch",
+      "a recording, the folder of a run, a scenario file, an algorithm, the name of a lesson, or a sketch",
     )
     .addOption(
       new Option("--format <name>", "the format (default: by the ending of --output)").choices(formatNames),
@@ -83,7 +83,7 @@ export function exportCommand(version: string): Command {
     .option("--slides", "the episodes as slides instead of pages")
     .option("--slide <number>", "only this slide, counted from 1", wholeNumber(1))
     .option("--wide", "slides in 16:9 instead of 4:3")
-    .option("--diagram", "a diagram for a paper, also of a session that has slides")
+    .option("--diagram", "a diagram for a paper, even if the recording has slides")
     .option(
       "--width <length>",
       `the width of the diagram, in cm, mm, in or pt (default: ${diagramWidthsCm.usual}cm, and ${texPage.widthCm}cm for tikz)`,
@@ -94,15 +94,15 @@ export function exportCommand(version: string): Command {
     .addOption(selectOption())
     .option("--node <id>", "only this node")
     .option("--key <key>", "only this key")
-    .option("--request <id>", "only what was done for this request, or the events of this trace")
-    .option("--from <time>", "begin so long after the first event, for example 12s", moment)
-    .option("--to <time>", "end so long after the first event", moment)
+    .option("--request <id>", "only the events of this request or trace")
+    .option("--from <time>", "begin this long after the first event, for example 12s", moment)
+    .option("--to <time>", "end this long after the first event", moment)
     .option(
       "--filter <query>",
-      "only what a query of the window's search finds, for example 'kind:put key:user:*'",
+      "only events that match a query, as in the window's search, for example 'kind:put key:user:*'",
     )
     .option("--no-membership", "leave out probes and rumours, or the heartbeats of real servers")
-    .option("--load", "a scenario has the requests of the background load too")
+    .option("--load", "for a scenario: include the requests of the background load")
     .addHelpText("after", `\nFormats:\n${about}\n\n${pictures}`)
     .action((file: string, flags: ExportFlags) =>
       Work.run((work) => (flags.outline ? printOutline : run)(file, flags, version, work)),

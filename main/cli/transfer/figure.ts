@@ -19,7 +19,10 @@ export const solutionOption = (): Option =>
   new Option("--solution", "a sketch's figure with its question and the answer").conflicts("episodes");
 
 export const selectOption = (): Option =>
-  new Option("--select <events>", "a sketch's figure with the cone of one event, or the relation of two")
+  new Option(
+    "--select <events>",
+    "a sketch's figure with the light cone of one event, or the relation of two",
+  )
     .argParser(eventNames)
     .conflicts("episodes");
 

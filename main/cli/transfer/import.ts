@@ -42,30 +42,34 @@ It reads:
   JSON Lines  with "node" and "name", and messages or vector clocks
   its own     sketches, exported pages and session files
 
-A sketch ends with .sketch. The content of any other file tells its format.
-Texts and protobuf may be packed with gzip or Zstandard.
+A sketch ends with .sketch. The format of any other file is detected from its content.
+Text and protobuf files may be compressed with gzip or Zstandard.
 Several traces or logs are parts of one run, for example one for each process.
-Of an input that is too large for the memory, the beginning is imported.`;
+If an input does not fit into memory, only its beginning is imported.`;
 
 export function importCommand(version: string): Command {
   return new Command("import")
-    .argument("<files...>", "the files; session files are copied", (text, before?: string[]) => [
-      ...(before ?? []),
-      typedPath(text),
-    ])
+    .argument(
+      "<files...>",
+      "the files to import; recordings (.lightcone) are copied",
+      (text, before?: string[]) => [...(before ?? []), typedPath(text)],
+    )
     .option(
       "--pattern <regex>",
-      "finds the events of a log, with the groups host, event, and clock or timestamp and request",
+      "matches the events of a log, with the named groups host, event, and clock or timestamp and request",
     )
-    .option("--delimiter <regex>", "finds the lines between executions; its group trace names them")
-    .option("--data-dir <dir>", "the data directory of the lab that gets the sessions", defaultDataDir())
+    .option(
+      "--delimiter <regex>",
+      "matches the lines between executions; its named group trace names each execution",
+    )
+    .option("--data-dir <dir>", "the data directory of the lab that gets the recordings", defaultDataDir())
     .addOption(
-      new Option("--output <file>", "write a session file instead; several are numbered").conflicts(
+      new Option("--output <file>", "write a recording file instead; several are numbered").conflicts(
         "dataDir",
       ),
     )
     .option("--force", "replace the file")
-    .option("--json", "print one JSON object for each session")
+    .option("--json", "print one JSON object for each recording")
     .addHelpText("after", help)
     .action((paths: string[], flags: ImportFlags) =>
       Work.run((work) => run(paths, flags, version, work), flags.json),

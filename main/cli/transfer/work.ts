@@ -81,7 +81,7 @@ export class Work {
 /** Throws LabError unless an output may be written to `path`. */
 export function assertFree(path: string, force: boolean, inputs: readonly string[]): void {
   const refusal = (why: string) => badInput(`${path} ${why}: choose another name.`);
-  if (existsSync(`${path}-wal`)) throw refusal("is a session that has not been closed");
+  if (existsSync(`${path}-wal`)) throw refusal("is a recording that has not been closed");
   if (!existsSync(path)) return;
   if (statSync(path).isDirectory()) throw refusal("is a folder");
   if (!isStream(path) && inputs.some((input) => realpathSync(input) === realpathSync(path)))

@@ -75,7 +75,7 @@ export class GuardedWorker extends EventEmitter {
     else if (message.kind === "full") this.#stopped(memory, "it ran out of memory");
     else {
       const hung = `The code has not returned after ${message.seconds} s: look for a regular expression that backtracks, or a very large value`;
-      this.#stopped(hung, "it did not answer");
+      this.#stopped(hung, "it did not respond");
     }
   }
 

@@ -55,7 +55,7 @@ function start(entry: string, workerData: unknown): Worker {
       else report({ kind: "message", message });
     })
     .on("error", (error: Error) => report(failureOf(error)))
-    .on("exit", () => report({ kind: "failed", why: "The thread of the algorithm ended before its time." }));
+    .on("exit", () => report({ kind: "failed", why: "The thread of the algorithm ended unexpectedly." }));
 }
 
 // A terminal sends these to its whole group. The parent decides what they mean.

@@ -26,7 +26,7 @@ function addSystemFlags(command: Command): void {
       .conflicts([...ofOtherKinds, "bin"]),
     new Option(
       "--clients-at <node>",
-      "your own clients share the faults of this node's links (default: none reach them)",
+      "place your own clients at this node, so that faults on its links affect them too (default: none reach them)",
     ),
   ];
   for (const option of options) command.addOption(option.helpGroup("Real servers:"));

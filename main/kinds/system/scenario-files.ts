@@ -18,7 +18,7 @@ export const systemFiles: KindFiles = {
     throw new ScenarioError(
       name,
       parseText(read.text, name).lineOf(["cluster", "kind"]),
-      `${kind} cannot be read: there is no such file. Correct "kind", whose path counts from the scenario's folder`,
+      `${kind} cannot be read: there is no such file. Correct "kind", whose path is relative to the scenario's folder`,
     );
   },
 };

@@ -20,7 +20,7 @@ export function diskHandlers({ cluster }: CommandContext) {
       readers.forget(node);
       undo.push({
         node,
-        label: `Put ${damage.file} of ${node} right`,
+        label: `Repair ${damage.file} of ${node}`,
         now: `${damage.file} of ${node} is as it was`,
         stands,
         undo: () => {

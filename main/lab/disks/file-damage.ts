@@ -99,7 +99,7 @@ function stretchesOf(file: number, damage: Exclude<ByteDamage, { readonly kind: 
 
 function overwriting(path: string, stretches: readonly Stretch[]): PlannedDamage {
   if (stretches.every(({ before, after }) => before.equals(after)))
-    throw badInput("That would change nothing: these bytes are so already.");
+    throw badInput("That would change nothing: these bytes already have those values.");
   const write = (which: "before" | "after") =>
     withNodeFile(path, "r+", (file) => {
       for (const stretch of stretches) writeAll(file, stretch[which], stretch.offset);
@@ -117,7 +117,7 @@ function overwriting(path: string, stretches: readonly Stretch[]): PlannedDamage
 function cutting(path: string, name: string, bytes: number): PlannedDamage {
   const tail = withNodeFile(path, "r", (file) => {
     const { size } = fstatSync(file);
-    if (bytes >= size) throw badInput(`${name} has ${size} bytes: cut it to fewer than that.`);
+    if (bytes >= size) throw badInput(`${name} has ${size} bytes: truncate it to fewer than that.`);
     if (size - bytes > keptBytesMax)
       throw badInput(`That would cut off ${size - bytes} bytes, and the lab keeps at most ${keptBytesMax}.`);
     return readAt(file, bytes, size - bytes);
@@ -135,7 +135,7 @@ function bytesAt(file: number, { file: name }: ByteDamage, offset: number, bytes
     throw badInput(`${bytes} bytes are too many at once: at most ${stretchBytesMax}.`);
   if (offset + bytes > size)
     throw badInput(
-      `${name} has ${size} bytes, and the damage would reach to byte ${offset + bytes}: choose a place within.`,
+      `${name} has ${size} bytes, and the damage would reach to byte ${offset + bytes}: choose an offset within the file.`,
     );
   return readAt(file, offset, bytes);
 }

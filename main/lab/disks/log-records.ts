@@ -107,7 +107,7 @@ function planRowDamage(dataDir: string, position: number): PlannedDamage {
     undo: () => {
       attempt(dataDir, false, (rows) => {
         if (!isThere(rows))
-          throw new LabError("wrong_state", `The node has written there since: nothing was put right.`);
+          throw new LabError("wrong_state", `The node has written there since: nothing was repaired.`);
         rows.put(position, before);
       });
       isUndone = true;

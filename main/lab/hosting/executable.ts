@@ -157,7 +157,7 @@ function problemOfScript(path: string, head: Buffer, platform: string): string |
     return `${path} does not begin with a #! line that names its interpreter: add one, or ${command}.`;
   }
   if (first.endsWith("\r"))
-    return `${path} has Windows line ends, which spoil its #! line: save it with LF line ends, or ${command}.`;
+    return `${path} has Windows line endings, which break its #! line: save it with LF line endings, or ${command}.`;
   const missing = missingInterpreter(first);
   if (missing === null) return null;
   const begins = `${path} begins with "${first}", but`;

@@ -180,7 +180,7 @@ function sentenceOf(program: string, error: unknown): string {
     return `${program} cannot be started (${messageOf(error)}): check the temporary folder, and the limit of open files.`;
   const advice: Readonly<Record<string, string>> = {
     ENOENT: "its interpreter or its loader is missing. Build it again on this machine",
-    EACCES: "its folder or its disk allows no programs. Move it elsewhere",
+    EACCES: "its folder or file system does not allow running programs. Move it elsewhere",
     ETXTBSY: "it is still being written. Wait for the end of the build",
   };
   return `${program} cannot be started: ${advice[code ?? ""] ?? `${messageOf(error)}. Try it in a terminal, or take fewer nodes`}.`;

@@ -216,7 +216,7 @@ export class NodeConnection {
   #ponged(sentAt: number, nodeAt: number): void {
     const receivedAt = now();
     if (sentAt < 0 || sentAt > receivedAt)
-      throw new ProtocolError("the answer to a ping that was never sent");
+      throw new ProtocolError("a response to a ping that was never sent");
     this.#offset.add(sentAt, nodeAt, receivedAt);
     if (this.#offset.count < firstPings) this.#ping();
     else this.#greeting.resolve();

@@ -13,7 +13,7 @@ export function joinParamsOf(
   if (addresses === undefined) {
     if (flags.tokenFile === undefined && flags.tlsCa === undefined) return undefined;
     const flag = flags.tokenFile === undefined ? "--tls-ca" : "--token-file";
-    throw badInput(`${flag} is for a cluster that runs already: add --join HOST:PORT.`);
+    throw badInput(`${flag} is for a cluster that is already running: add --join HOST:PORT.`);
   }
   try {
     const params = { addresses, ...readCredentials(flags) };

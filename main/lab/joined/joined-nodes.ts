@@ -217,12 +217,12 @@ export class JoinedNodes implements NodeFinder {
     if (!differences.includes(null))
       return new LabError(
         "unreachable",
-        `The node at ${client.address} is of another cluster: ${differences[0]}.`,
+        `The node at ${client.address} belongs to another cluster: ${differences[0]}.`,
       );
     if (isGiven || hello.node === node) return null;
     return new LabError(
       "unreachable",
-      `${hello.node} answers at ${client.address}, where ${node} was expected.`,
+      `${hello.node} responds at ${client.address}, where ${node} was expected.`,
     );
   }
 

@@ -24,7 +24,7 @@ export function obstacleOf(nodes: readonly NodeStanding[], need: Need, node?: st
   const [first, ...others] = new Set(obstacles);
   if (first === undefined || obstacles.includes(null)) return null;
   // Only refusals of faults differ by node. The command may be meant for another node than the first.
-  return others.length === 0 ? first : `No node takes faults from this lab. ${first}`;
+  return others.length === 0 ? first : `No node accepts faults from this lab. ${first}`;
 }
 
 function obstacleAt({ id, standing }: NodeStanding, need: Need): string | null {
@@ -39,10 +39,6 @@ function obstacleAt({ id, standing }: NodeStanding, need: Need): string | null {
 /** Each sender makes the faults of its own links. If one did not, the lab would show a partition that does not exist. */
 function obstacleToLinks({ id, standing, isAbsent }: NodeStanding): string | null {
   if (standing !== null)
-    return (
-      standing.faultsRefusal && `Faults of the network need every running node. ${standing.faultsRefusal}`
-    );
-  return isAbsent
-    ? null
-    : `Faults of the network need every running node, and the lab has no connection to ${id}.`;
+    return standing.faultsRefusal && `Network faults need every running node. ${standing.faultsRefusal}`;
+  return isAbsent ? null : `Network faults need every running node, and the lab has no connection to ${id}.`;
 }

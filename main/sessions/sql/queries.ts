@@ -54,7 +54,7 @@ export class SqlQueries {
     await running.over;
     clearTimeout(timer);
     this.#running.delete(running);
-    const [outcome = { error: "The process of the query ended without an answer." }] = outcomes;
+    const [outcome = { error: "The process of the query ended without a result." }] = outcomes;
     if ("error" in outcome) throw badInput(outcome.error);
     return outcome;
   }

@@ -16,7 +16,7 @@ export function withRows<Result>(
     const statement = db.prepare<[], unknown[]>(sql);
     // ATTACH and VACUUM INTO leave this file alone, but could make others. They return no rows.
     if (!statement.reader || !statement.readonly)
-      throw badInput("A session can only be read: begin the query with SELECT or WITH.");
+      throw badInput("A recording is read-only: begin the query with SELECT or WITH.");
     const columns = statement.columns().map(({ name }) => name);
     return use(columns, rowsOf(statement));
   } catch (error) {

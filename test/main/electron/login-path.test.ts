@@ -39,7 +39,7 @@ describe.runIf(process.platform === "linux")("the PATH of the login shell", () =
       /there is no own-python on the PATH: .* The lab has looked in \/of\/launcher\.$/,
     );
     expect(await takeLoginPath()).toContain(
-      `has told its PATH. The lab looks for programs in ${home}/my tools:`,
+      `shell reported its PATH. The lab looks for programs in ${home}/my tools:`,
     );
     expect(pathFolders()).toContain("/of/launcher");
     expect(commandOf("own-python node.x", [], home)[0]).toBe("own-python");
@@ -61,7 +61,7 @@ describe.runIf(process.platform === "linux")("the PATH of the login shell", () =
 
   it("does not wait for a daemon of the profile, and leaves it running", async () => {
     const home = startByIcon("/bin/sh", { ".profile": `${addsTools}/bin/sleep 600 & echo $! > ~/pid` });
-    expect(await takeLoginPath(600_000)).toContain("has told its PATH");
+    expect(await takeLoginPath(600_000)).toContain("shell reported its PATH");
     const daemon = pidIn(home);
     onTestFinished(() => void process.kill(daemon, "SIGKILL"));
     expect(stateOf(daemon)).toBe("running");
@@ -75,7 +75,7 @@ describe.runIf(process.platform === "linux")("the PATH of the login shell", () =
     while (!existsSync(join(home, "pid")) || pidIn(home) === 0) await new Promise(setImmediate);
     vi.advanceTimersByTime(10_000);
     vi.useRealTimers();
-    expect(await taken).toContain("has not told its PATH (/bin/bash took more than 10 s)");
+    expect(await taken).toContain("did not report its PATH (/bin/bash took more than 10 s)");
     await untilAll([pidIn(home)], "ended");
   });
 

@@ -247,7 +247,7 @@ describe("a start that fails says why in a dialog", () => {
     await start({ args: [`--data-dir=${file}`] });
     expect([app.exitCode, ...messages()]).toEqual([
       1,
-      expect.stringMatching(/data folder .* cannot be written/),
+      expect.stringMatching(/data directory .* cannot be written/),
     ]);
   });
 

@@ -19,12 +19,12 @@ const readable: [string, Buffer][] = [
 ];
 
 const refused: [string, Buffer, RegExp][] = [
-  ["Latin-1", Buffer.from(text, "latin1"), /not a text in UTF-8: line 1 .* Save it as UTF-8/],
+  ["Latin-1", Buffer.from(text, "latin1"), /not valid UTF-8: line 1 .* Save it as UTF-8/],
   ["Latin-1 further down", Buffer.from(`a\nb\n${text}`, "latin1"), /line 3/],
   [
     "UTF-16 without its mark",
     Buffer.from("name: tea\nvalue: 1", "utf16le"),
-    /looks like UTF-16 without its mark/,
+    /looks like UTF-16 without a byte order mark/,
   ],
   ["UTF-16 that was cut", Buffer.from(`\uFEFF${text}`, "utf16le").subarray(0, 21), /damaged or cut short/],
   ["UTF-32", Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0]), /UTF-32/],
@@ -86,7 +86,9 @@ describe("the one reader of texts", () => {
       const byByte = new TextDecoding("x.txt");
       expect([...bytes].map((byte) => byByte.push(Buffer.from([byte]))).join("") + byByte.end()).toBe(lines);
     }
-    expect(() => decodeText(Buffer.from("a\rb\rth\u00e9", "latin1"), "x.txt")).toThrow(/line 3 holds a byte/);
+    expect(() => decodeText(Buffer.from("a\rb\rth\u00e9", "latin1"), "x.txt")).toThrow(
+      /line 3 has an invalid byte/,
+    );
   });
 
   it("names a recorded session that was packed", async () => {

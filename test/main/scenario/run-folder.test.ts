@@ -140,7 +140,7 @@ describe.each(earlier)("an earlier run %s", (_, make) => {
         ? `${JSON.stringify({ ...(JSON.parse(before) as object), note: "mine" }, null, 2)}\n`
         : `mine: ${name}\n`;
     add(path, { [name]: after });
-    expect(runIn(path)).toMatch(/not as a run wrote them .*: they were moved to .*set-aside.*\.$/);
+    expect(runIn(path)).toMatch(/changed or added after the run .*: they were moved to .*set-aside.*\.$/);
     expect(mine(path)).toEqual([after]);
     expect(readdirSync(path).sort()).toEqual([...whole, "set-aside"].sort());
   });
@@ -216,7 +216,7 @@ describe("a folder that holds something else", () => {
 it("one run at a time has the folder", () => {
   const path = folder();
   const first = openRunFolder(path, { text });
-  expect(() => openRunFolder(path, { text })).toThrow(/Another run is at work in .*: wait for its end/);
+  expect(() => openRunFolder(path, { text })).toThrow(/Another run is in progress in .*: wait for it to end/);
   first.write(run);
   first.close();
   expect(readdirSync(path).sort()).toEqual(whole);

@@ -54,7 +54,7 @@ describe("annotations", () => {
     writeFileSync(path, readFileSync(path, "latin1").replace("cart:ada", "cart:adb"), "latin1");
     sessions.annotate(id, { remove: "a" });
     sessions.close();
-    expect(sessions.open(id).note).toMatch(/^It is not as it was closed/);
+    expect(sessions.open(id).note).toMatch(/^It has changed since it was closed/);
   });
 
   it("are read as far as they are valid", () => {

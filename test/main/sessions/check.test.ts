@@ -71,8 +71,8 @@ it("says what the other process has found", async () => {
   setLastDetail("{");
   await expect(open()).rejects.toThrow("is not an event");
   setLastDetail('{"other":1}');
-  expect((await open()).note).toContain("not as it was closed");
-  await expect(open("../other")).rejects.toThrow("There is no session");
+  expect((await open()).note).toContain("changed since it was closed");
+  await expect(open("../other")).rejects.toThrow("There is no recording");
 });
 
 it("a check that was cancelled does not count", async () => {
@@ -120,7 +120,7 @@ describe("with checkLater", () => {
     const checked = await open();
     expect([checked.isUnchecked, checked.note]).toEqual([
       undefined,
-      expect.stringContaining("not as it was closed"),
+      expect.stringContaining("changed since it was closed"),
     ]);
   });
 
@@ -160,12 +160,12 @@ describe("with checkLater", () => {
     const begun = await begin();
     const opened = handlers["session.open"]({ session: id });
     await transfers.handlers["transfer.end"](begun);
-    expect((await opened).note).toContain("not as it was closed");
+    expect((await opened).note).toContain("changed since it was closed");
   });
 });
 
 it("tells its progress", () => {
   const told = new Set<string>();
   checkSession(path, { version: "0.0.0", onProgress: ({ words }) => told.add(words) });
-  expect([...told]).toEqual(["Comparing the checksum", "Checking the database", "Checking the events"]);
+  expect([...told]).toEqual(["Verifying the checksum", "Checking the database", "Checking the events"]);
 });

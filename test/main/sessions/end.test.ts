@@ -100,7 +100,7 @@ describe("a session file", () => {
     bytes[bytes.lastIndexOf("cart:ada") + 2]! ^= 1;
     writeFileSync(live.path, bytes);
     expect(read(live.path)).toMatchObject({
-      note: expect.stringMatching(/^It is not as it was closed/),
+      note: expect.stringMatching(/^It has changed since it was closed/),
       last: 100,
     });
   });
@@ -153,7 +153,7 @@ describe("an export", () => {
       writeFileSync(theirs, "a thesis");
       const path = join(elsewhere, "mine.lightcone");
       await expect(sessions.export(id, path)).rejects.toThrow(
-        /is there already and is not an exported session/,
+        /is there already and is not an exported recording/,
       );
       expect(readFileSync(theirs, "utf8")).toBe("a thesis");
       expect(await sessions.export(id, path, true)).toBe(path);
@@ -168,7 +168,7 @@ describe("an export", () => {
     symlinkSync(join(folder, "there.lightcone"), link);
     await expect(sessions.export(id, link)).rejects.toThrow(/leads nowhere/);
     writeFileSync(join(folder, "there.lightcone"), "mine");
-    await expect(sessions.export(id, link)).rejects.toThrow(/not an exported session/);
+    await expect(sessions.export(id, link)).rejects.toThrow(/not an exported recording/);
     await sessions.export(id, link, true);
     expect(read(join(folder, "there.lightcone")).last).toBe(10);
     expect(lstatSync(link).isSymbolicLink()).toBe(true);

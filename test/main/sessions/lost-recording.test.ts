@@ -132,7 +132,7 @@ describe.skipIf(skipped(process.platform === "win32", "Windows keeps the names o
       const events = recorder.file.page(0, 1_000);
       expect(events[0]).toMatchObject({ name: "note", node: "lab" });
       expect(seqsOf(events).at(-1)).toBe(120);
-      expect(notices).toEqual([expect.stringMatching(/was written over/)]);
+      expect(notices).toEqual([expect.stringMatching(/was overwritten/)]);
       expect(recorder.file.info().note).toMatch(/What was recorded before/);
     });
 

@@ -289,7 +289,7 @@ describe("a file that is no session is refused in one sentence and leaves nothin
     attack(path);
     const refusal = refusalOf(() => sessions.import(path));
     expect(refusal).toMatchObject({ name: "LabError", code: "bad_session_file" });
-    expect(refusal?.message).toMatch(/^given\.lightcone cannot be opened as a session: [^.]+\.$/);
+    expect(refusal?.message).toMatch(/^given\.lightcone cannot be opened as a recording: [^.]+\.$/);
     expect(readdirSync(dir)).toEqual([]);
   });
 

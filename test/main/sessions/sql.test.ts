@@ -47,7 +47,7 @@ it("refuses whatever would write", () => {
     "SELECT 1; DELETE FROM events",
   ])
     expect(() => withRows(path, sql, (_, rows) => [...rows]), sql).toThrow(
-      /can only be read|more than one statement/,
+      /is read-only|more than one statement/,
     );
   expect(existsSync(other)).toBe(false);
 });

@@ -38,10 +38,10 @@ it("says why the system file of a scenario from a browser is not found", () => {
   const bytes = Buffer.from("name: a\ncluster: { kind: ./system.yaml }");
   const library = new Library(["/own"]);
   expect(() => library.open("a.yaml", bytes)).toThrow(
-    /no such file\. Correct "kind".*\. A browser does not tell .* full path/,
+    /no such file\. Correct "kind".*\. A browser does not reveal .* full path/,
   );
   expect(() => library.open("a.yaml", bytes, "/course/a.yaml")).toThrow(
-    /no such file\. Correct "kind", whose path counts from the scenario's folder\.$/,
+    /no such file\. Correct "kind", whose path is relative to the scenario's folder\.$/,
   );
 });
 

@@ -142,7 +142,7 @@ describe("a file that is not a text", () => {
     ["is a picture", Buffer.from("89504e470d0a1a0a0000000d49484452", "hex")],
     ["is a tar archive", gzipSync(Buffer.from(`${"trace.json".padEnd(257, "\0")}ustar\0`))],
     ["is a zip archive", Buffer.from("504b03041400", "hex")],
-    ["is not a text in UTF-8: line 2", Buffer.from('a {"a":1}\nZürich\n', "latin1")],
+    ["is not valid UTF-8: line 2", Buffer.from('a {"a":1}\nZürich\n', "latin1")],
     ["cannot be read: it is packed with gzip, and cut short", gzipSync(otlp).subarray(0, -20)],
     ["cannot be read: it is packed with Zstandard, and cut short", withLength(otlp).subarray(0, -20)],
     [

@@ -55,7 +55,7 @@ const bytesPerJob = 2 ** 29;
 const quietMs = 10_000;
 
 const help = `
-Each bound that you do not set grows while it cuts runs and the states are few. The result names the bounds that were finished.
+Each bound that you do not set is raised as long as it cuts runs short and the state space stays small. The result names the bounds that were fully explored.
 
 Exit code 0: no violation in all states within the bounds. 1: a counterexample. 2: it was not finished, could not cover the algorithm, left a property, a handler or a fault untested, or could not start.`;
 

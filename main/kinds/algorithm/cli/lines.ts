@@ -22,7 +22,7 @@ export function aboutAlgorithm({ info, variant, scenario }: NamedScenario): stri
   const options = { ...info.options, ...variant.options };
   const rows: [name: keyof typeof variant, text: string | false][] = [
     ["links", `${links}: ${linkWords[links]}`],
-    ["maxDelay", maxDelay === null ? "none: messages and nodes may be late by any time" : `${maxDelay} ms`],
+    ["maxDelay", maxDelay === null ? "none: messages and nodes may be arbitrarily slow" : `${maxDelay} ms`],
     ["crashes", crashes === 0 ? "none" : down],
     ["restarts", crashes > 0 && (restarts ? "a crashed node comes back" : "a crashed node stays down")],
     ["disk", crashes > 0 && restarts && `a node restarts ${disk}`],

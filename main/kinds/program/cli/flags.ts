@@ -68,7 +68,7 @@ const seconds = (least: number, wanted: string) =>
 const parseConcurrency = parsed((text) => {
   const [, count, unit] = /^([1-9]\d{0,3})(n?)$/i.exec(text.trim()) ?? [];
   return count === undefined ? null : { count: Number(count), isPerNode: unit !== "" };
-}, "a number of clients such as 10, or so many for each node such as 2n");
+}, "a number of clients such as 10, or a number per node such as 2n");
 
 const parseAvailability = (text: string): "total" | number =>
   text.toLowerCase() === "total" ? "total" : decimal(0, 1, "total, or a share from 0 to 1")(text);
@@ -155,7 +155,7 @@ function addClusterFlags(command: Command): void {
     .addOption(binOption())
     .addOption(workloadOption())
     .addOption(nodeCountOption())
-    .option("--nodes <names>", `their names, as a comma list (default: ${usualNames.join()})`, listOf(String))
+    .option("--nodes <names>", `their names, comma-separated (default: ${usualNames.join()})`, listOf(String))
     .option("-n, --node <name>", "one more name; may be repeated", listOf(String))
     .option("--nodes-file <file>", "a file with one name on each line")
     .addOption(topologyOption())
@@ -182,16 +182,21 @@ function addLoadFlags(command: Command): void {
       `how many keys are in use at once (default: ${keyDefaults.keyCount})`,
       wholeNumber(1, 100_000),
     )
-    .option("--max-txn-length <count>", "the most steps of a transaction", wholeNumber(1, 1_000), 4)
+    .option(
+      "--max-txn-length <count>",
+      "the maximum number of steps in a transaction",
+      wholeNumber(1, 1_000),
+      4,
+    )
     .option(
       "--max-writes-per-key <count>",
-      "after so many writes, a new key replaces a key",
+      "replace a key with a new one after this many writes",
       wholeNumber(1),
       16,
     )
     .option(
       "--nemesis <faults>",
-      `the faults, as a comma list of ${nemesisFaults.join(", ")}`,
+      `the faults, as a comma-separated list of ${nemesisFaults.join(", ")}`,
       listOf((word) => choiceOf(nemesisFaults)(word) as NemesisFault),
     )
     .option(
@@ -204,7 +209,7 @@ function addLoadFlags(command: Command): void {
     .option("--seed <number>", "the seed of load and faults (default: a random one)", parseSeed)
     .option(
       "--test-count <count>",
-      "so many runs with new seeds, until one does not pass",
+      "the number of runs, each with a new seed; stops at the first that does not pass",
       wholeNumber(1),
       1,
     );
@@ -233,7 +238,10 @@ function addOutputFlags(command: Command): void {
     .option("--log-stderr", "show what the nodes write to stderr")
     .option("--log-net-send", "show each message when it is sent")
     .option("--log-net-recv", "show each message when it is delivered")
-    .option("--out <folder>", `where the run is left (default: ${usualRunFolder("<workload>", "<seed>")})`)
+    .option(
+      "--out <folder>",
+      `the output folder of the run (default: ${usualRunFolder("<workload>", "<seed>")})`,
+    )
     .option("--force", "use the folder even if it holds something else, which is set aside")
     .option("--json", "print the outcome as one JSON object")
     .addOption(junitOption())

@@ -23,12 +23,12 @@ export const binOption = (): Option =>
   new Option("--bin <program>", "your program: a file, or a command in quotes such as 'node echo.js'");
 
 export const workloadOption = (): Option =>
-  new Option("-w, --workload <name>", "what the clients ask of the nodes")
+  new Option("-w, --workload <name>", "the workload: the requests that clients send to the nodes")
     .choices(workloadNames)
     .default("lin-kv");
 
 export const nodeCountOption = (): Option =>
-  new Option("--node-count <count>", "so many nodes, named n0, n1 and so on").argParser(
+  new Option("--node-count <count>", "the number of nodes, named n0, n1 and so on").argParser(
     wholeNumber(1, nodesMax),
   );
 
@@ -48,6 +48,6 @@ export const latencyDistOption = (): Option =>
     .default("constant");
 
 export const rateOption = (): Option =>
-  new Option("--rate <number>", "requests a second over all clients; 0 for none")
+  new Option("--rate <number>", "requests per second over all clients; 0 for none")
     .argParser(decimal(0, 100_000, "a number of requests a second from 0 to 100000"))
     .default(5);

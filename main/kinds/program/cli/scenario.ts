@@ -75,7 +75,7 @@ function nodesOf({ nodeCount, nodesFile, nodes = [], node = [] }: TestFlags): st
   const names = [...inFile, ...nodes, ...node];
   if (names.length === 1 && /^\d+$/.test(names[0]!))
     throw badInput(
-      `"${names[0]}" would be the name of one node: for so many nodes, write --node-count ${names[0]}.`,
+      `"${names[0]}" would be the name of one node: for that many nodes, write --node-count ${names[0]}.`,
     );
   if (names.length > nodesMax)
     throw badInput(`${names.length} nodes are too many: name ${nodesMax} at most.`);

@@ -78,7 +78,7 @@ export async function runTests(
   const stray = args.find((word) => nemesisFaults.some((fault) => fault === word));
   if (stray !== undefined && !command.typed.includes("--"))
     tell(
-      `note: "${stray}" goes to your program as an argument. For a fault, put it into the comma list of --nemesis.`,
+      `note: "${stray}" goes to your program as an argument. For a fault, put it into the comma-separated list of --nemesis.`,
     );
   if (flags.printScenario) {
     print(...scenarioOfFlags(flags, args).text.trimEnd().split("\n"));

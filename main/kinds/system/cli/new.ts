@@ -36,12 +36,12 @@ const applicationFiles = {
   "schema.mjs": "its tables",
   "postgres.mjs": "a small client, in place of the package pg",
   "system.yaml": "how to start two instances and their database",
-  "workload.ts": "what customers ask, and what must never happen",
+  "workload.ts": "the customers' requests, and the invariants",
   "storm.yaml": "the load and the faults",
 };
 
 const workloadFiles = {
-  "workload.ts": "the operations, and which answers are right",
+  "workload.ts": "the operations, and which responses are correct",
   "server.mjs": "a booking service to run it against, to be replaced by yours",
   "system.yaml": "how to start a node of it",
   "storm.yaml": "a scenario, with a setting that turns on a bug",
@@ -58,7 +58,7 @@ const systemFiles = {
 function writeExample(folder: string, example: string, files: Readonly<Record<string, string>>): string[] {
   const name = basename(resolve(folder));
   if (!/^[\p{L}\d].{0,99}$/u.test(name) || /\.ya?ml$/i.test(name))
-    throw badInput(`"${folder}" is not a name for a system: write that of a new folder, such as tiny.`);
+    throw badInput(`"${folder}" is not a name for a system: name a new folder, such as tiny.`);
   writeNewFolder(folder);
   for (const file of Object.keys(files)) {
     const text = readText(installedPath("assets", "systems", example, file), { bytesMax: 2 ** 16 })
@@ -110,7 +110,7 @@ function newSystem(folder: string): void {
     ...writeExample(folder, "new", systemFiles),
     ...commandLines([
       [`validate ${word("system.yaml")}`, "the commands that would run"],
-      [`run ${word("stale-read.yaml")} --allow-code`, "a cut makes a read stale"],
+      [`run ${word("stale-read.yaml")} --allow-code`, "a partition makes a read stale"],
       [`lab --system ${word("system.yaml")}`, "the cluster in the window"],
     ]),
     `The manual is ${installedPath("docs", "system-files.md")}`,

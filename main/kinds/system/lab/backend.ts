@@ -131,7 +131,7 @@ export class SystemBackend implements NodeBackend, NodeStarter {
     try {
       this.#host?.opened?.folders.wipe(id);
     } catch (error) {
-      throw new LabError("refused", `The folder of ${id} cannot be deleted: ${messageOf(error)}.`);
+      throw new LabError("refused", `The data directory of ${id} cannot be deleted: ${messageOf(error)}.`);
     }
   }
 

@@ -46,7 +46,7 @@ function readIncluded(written: string, above: readonly string[]): LoadedSystem |
   if (!isFile(file)) {
     const hint =
       suggestion(written, shippedSystems) ||
-      `: name ${listed(shippedSystems, "or")}, or a system file, whose path is counted from this file`;
+      `: name ${listed(shippedSystems, "or")}, or a system file, whose path is relative to this file`;
     return `there is no system "${written}"${hint}`;
   }
   const start = above.findIndex((each) => realpathSync(each) === realpathSync(file));
@@ -94,7 +94,7 @@ function* problemsBeside(system: System, home: string): Generator<SystemProblem>
     else if (!isFile(driver))
       yield {
         path: ["driver"],
-        message: `the driver ${driver} does not exist: its path is counted from this file`,
+        message: `the driver ${driver} does not exist: its path is relative to this file`,
       };
   }
   const written = new Set(system.files.map(({ path }) => path.split("/").at(-1)));
@@ -104,7 +104,7 @@ function* problemsBeside(system: System, home: string): Generator<SystemProblem>
       if (name !== undefined && !written.has(name.split("/").at(-1)) && isFile(resolve(home, name)))
         yield {
           path,
-          message: `commands run in the node's folder, not beside this file: write "{here}/${name}"`,
+          message: `commands run in the node's data directory, not beside this file: write "{here}/${name}"`,
         };
     }
   }

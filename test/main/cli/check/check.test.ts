@@ -177,7 +177,7 @@ report:   add --report report.html for a page with pictures
     [file("bytes.jsonl", "\u0000\u001b[31m"), /^bytes\.jsonl is not a text: line 1 holds a zero byte/],
     [
       file("text.lightcone", "SQLite format 3\0 and no more"),
-      /^text\.lightcone cannot be opened as a session/,
+      /^text\.lightcone cannot be opened as a recording/,
     ],
   ])("refuses %s in a sentence", async (path, sentence) => {
     await expect(verdictOfFile(path, { ...limits, model: "causal" })).rejects.toThrow(sentence);

@@ -76,13 +76,13 @@ describe("histories that people have", () => {
   });
 
   it.each(["stale-latin1.jsonl", "stale-latin1.edn"])("%s is refused, not guessed at", async (name) => {
-    await expect(checkNamed(name, "register")).rejects.toThrow(/is not a text in UTF-8: line 1 holds/);
+    await expect(checkNamed(name, "register")).rejects.toThrow(/is not valid UTF-8: line 1 has/);
   });
 
   it("names the initial value that explains the answers, and takes it", async () => {
     const { notes } = await checkNamed("register-from-0.edn", "register");
     expect(notes).toEqual([
-      "Every answer is explained if 0 was there before its first operation: then check it with --initial 0.",
+      "Every response is explained if 0 was there before its first operation: then check it with --initial 0.",
     ]);
     expect(await checkNamed("register-from-0.edn", "register", { initial: 0 })).toMatchObject({
       verdict: "valid",
@@ -133,7 +133,7 @@ describe("histories that people have", () => {
     const { verdict, notes } = await check(path, "register");
     expect(verdict).toBe("invalid");
     expect(notes).toContainEqual(
-      expect.stringMatching(/^"the\u0301" is written in two ways that look the same/),
+      expect.stringMatching(/^"the\u0301" appears in two Unicode forms that look the same/),
     );
   });
 
@@ -197,7 +197,7 @@ describe("a session that was recorded without its long values", () => {
     const found = await check(sound, "kv");
     expect(found.verdict).toBe("unknown");
     expect(found.summary).toMatch(
-      /^All other keys hold, but long could not be checked, because this session/,
+      /^All other keys hold, but long could not be checked, because the recording omits/,
     );
   });
 

@@ -87,7 +87,7 @@ describe("lightcone hunt", () => {
     const { status, stderr } = lightcone("hunt", sound, "--seeds", "1..20", "--out", "held");
     expect(status).toBe(2);
     expect(stderr).toBe(
-      "held already holds a hunt: go on with it by --resume, or name another folder with --out.\n",
+      "held already holds a hunt: continue it with --resume, or name another folder with --out.\n",
     );
   });
 
@@ -132,7 +132,9 @@ describe("lightcone hunt", () => {
       writeFileSync(join(dir, sound), readFileSync(join(dir, sound), "utf8").replace("rate: 10", "rate: 11"));
       const other = lightcone("hunt", ...args, "--resume");
       expect(other.status).toBe(2);
-      expect(other.stderr).toMatch(/is of another hunt \(the scenario has changed\): name another folder/);
+      expect(other.stderr).toMatch(
+        /belongs to another hunt \(the scenario has changed\): name another folder/,
+      );
     },
   );
 
@@ -145,7 +147,7 @@ describe("lightcone hunt", () => {
     const found = join("old", "seed-1");
     const again = join(found, "scenario.yaml");
     const resumed = lightcone("hunt", again, "--seeds", "1..3", "--out", "old", "--resume");
-    expect(resumed.stderr).toContain("is of another hunt (Lightcone 0.1.0 began it)");
+    expect(resumed.stderr).toContain("belongs to another hunt (Lightcone 0.1.0 began it)");
     expect(resumed.status).toBe(2);
     expect(ledger()).toBe(before);
     expect(lightcone("export", found, "--format", "jsonl", "--key", "k").stdout).toContain('"request"');

@@ -58,6 +58,6 @@ it("says why a folder has no failure to shrink or to keep", () => {
   expect(lightcone("keep run a.yaml")).toMatchObject(refusal("was changed after the run"));
   expect(hunted({ verdict: "violated", version: "0.8.0-old" })).toMatchObject(refusal("0.8.0-old made it"));
   rmSync(join(cwd, "run", "run.json"));
-  expect(lightcone("hunt run")).toMatchObject(refusal("was interrupted, or is still under way"));
+  expect(lightcone("hunt run")).toMatchObject(refusal("was interrupted, or is still in progress"));
   expect(lightcone("hunt .")).toMatchObject(refusal("is not the folder of a run"));
 });

@@ -133,7 +133,7 @@ describe.runIf(hasSignals)("a shard that is not finished", () => {
     const first = start(`${endless} --out twice`);
     await untilMore("twice", "failures", 0);
     const second = start(`${endless} --out twice`);
-    await eventually(() => expect(second.said.stderr).toContain("waiting for its end"));
+    await eventually(() => expect(second.said.stderr).toContain("waiting for it to end"));
     expect(await first.kill("SIGTERM")).toMatchObject({ status: 3 });
     await untilMore("twice", "batches", ledger("twice").batches.length);
     // So it looks to another machine, where the file system does not show the lock.

@@ -71,7 +71,7 @@ it("reports what it has on Ctrl+C, goes on with --resume, and is merged and set 
   const { cli, has, cwd } = folderWith(load);
   const hunt = "hunt a.yaml --allow-code --seeds 1..2 --jobs 1 --collect --minimise 1 --budget 6";
   expect((await cli(hunt, "new run 1 of 3")).stdout).toMatch(
-    /of 1 new run.*--resume makes more[^]*it was interrupted/,
+    /of 1 new run.*--resume adds more runs[^]*it was interrupted/,
   );
   const resumed = await cli(`${hunt} --resume`);
   expect(resumed.stderr.match(/run \d of \d/g)).toEqual(["run 2 of 3", "run 3 of 3"]);

@@ -39,7 +39,7 @@ it.each([
   ["cut.yaml --with r=4", "can never be met"],
   ["cut.yaml --with r=1 -o mine.json", "--force"],
   ["cut.yaml --with r=1 -o t.pdf", ".html or .json"],
-  ["cut.yaml cut.yaml --with r=1", "one scenario or session"],
+  ["cut.yaml cut.yaml --with r=1", "one scenario or recording"],
   ["none.yaml --with r=1", "no file none.yaml"],
   ["a b --seeds 2", "add --with"],
 ])("refuses %s", (line, reason) => {

@@ -57,7 +57,7 @@ describe("lightcone inspect", () => {
         `Log of node-1, cluster "lightcone", in ${join(dataDir, "log")}`,
         "300 transactions, 1 to 300, with 300 mutations",
         "From 2023-11-14T22:13:20.001Z to 2023-11-14T22:13:20.300Z",
-        "  module  version  table     mutations  of them gone",
+        "  module  version  table     mutations  deletions",
         "  bank    2        accounts  75         10",
         "  kv      1        keys      225        32",
         "Vector clocks",

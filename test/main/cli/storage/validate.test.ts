@@ -293,7 +293,7 @@ describe("what validate refuses to judge", () => {
     const { verdict, remarks } = await looked(path);
     expect(verdict).toBe("unknown");
     expect(remarks).toEqual([
-      'Some of its files belong to node-2 of cluster "lightcone": a start refuses that.',
+      'Some of its files belong to node-2 of cluster "lightcone", so the node will refuse to start.',
     ]);
   });
 

@@ -106,7 +106,7 @@ describe("damage to a file", () => {
     const data = dirWith(Uint8Array.of(1, 2, 3));
     const sentences: [ByteDamage, RegExp][] = [
       [{ kind: "flip-bit", file, offset: 3, bit: 0 }, /has 3 bytes, and the damage would reach to byte 4/],
-      [{ kind: "truncate", file, bytes: 3 }, /has 3 bytes: cut it to fewer/],
+      [{ kind: "truncate", file, bytes: 3 }, /has 3 bytes: truncate it to fewer/],
       [{ kind: "zero", file, offset: 0, bytes: 2_000_000 }, /at most 1048576/],
       [{ kind: "swap", file, offset: 0, other: 1, bytes: 2 }, /overlap/],
       [{ kind: "truncate", file: "log/00000002.log", bytes: 1 }, /There is no file log\/00000002\.log/],

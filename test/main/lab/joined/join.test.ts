@@ -285,7 +285,7 @@ describe("when the first node is killed", () => {
       undefined,
     ]);
     expect(await lab.refusal("partition.make", { kind: "halves" })).toBe(
-      `Faults of the network need every running node. ${sentence}`,
+      `Network faults need every running node. ${sentence}`,
     );
 
     const { session } = await lab.state();

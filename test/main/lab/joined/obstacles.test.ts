@@ -9,7 +9,7 @@ const nodes = ["node-1", "node-2"].map((id): NodeStanding => ({
 }));
 
 it("does not blame one node when all refuse faults", () => {
-  expect(obstacleOf(nodes, "pause")).toBe("No node takes faults from this lab. node-1 allows no faults.");
+  expect(obstacleOf(nodes, "pause")).toBe("No node accepts faults from this lab. node-1 allows no faults.");
   expect(obstacleOf(nodes, "pause", "node-2")).toBe("node-2 allows no faults.");
 });
 

@@ -190,7 +190,7 @@ describe("a body", () => {
   });
 
   it.each([
-    ["in Latin-1", Buffer.from('{"value": "thè"}', "latin1"), {}, 400, /not a text in UTF-8/],
+    ["in Latin-1", Buffer.from('{"value": "thè"}', "latin1"), {}, 400, /not valid UTF-8/],
     [
       "in Latin-1 that could be UTF-8",
       Buffer.from('{"value": "Ã©"}', "latin1"),
@@ -198,7 +198,7 @@ describe("a body", () => {
       415,
       /iso-8859-1: send it in UTF-8/,
     ],
-    ["in UTF-16 without its mark", utf16.subarray(0, 20), {}, 400, /UTF-16 without its mark/],
+    ["in UTF-16 without its mark", utf16.subarray(0, 20), {}, 400, /UTF-16 without a byte order mark/],
     ["packed and not said so", gzipSync(text), {}, 400, /packed with gzip/],
     ["said to be packed", Buffer.from(text), { "Content-Encoding": "gzip" }, 400, /cannot be unpacked/],
     ["packed as br", Buffer.from(text), { "Content-Encoding": "br" }, 415, /packed as br/],

@@ -36,9 +36,9 @@ it("is shown before its check has ended, and then gets the check's note", async 
       ),
   );
   await importLong("Changed", "UPDATE events SET detail = '{}' WHERE id = 400");
-  expect(await textDuringCheck).not.toContain("not as it was closed");
+  expect(await textDuringCheck).not.toContain("changed since it was closed");
   await real.page
-    .getByText(/not as it was closed/)
+    .getByText(/changed since it was closed/)
     .first()
     .waitFor();
   expect(await real.page.evaluate("window.__lightcone.events().length")).toBeGreaterThanOrEqual(500);

@@ -61,7 +61,7 @@ describe.skipIf(process.platform === "win32")("a typed program", () => {
       'does not begin with a #! line that names its interpreter: add one, or give a command such as "python3 bare.py".',
     ],
     ["main.go", "is source code: build it"],
-    ["crlf.py", "has Windows line ends"],
+    ["crlf.py", "has Windows line endings"],
     ["bom.py", "has a byte order mark"],
     ["far.py", "this machine has no /opt/homebrew/bin/pithon"],
     ["env.py", "there is no pithon on the PATH"],

@@ -124,7 +124,7 @@ it("is refused where its letters would have to be guessed at: keys would lose th
   const { replication } = optionsOf(Buffer.from(`\uFEFF${yaml}`, "utf16le"));
   expect(replication.conflicts).toEqual({ "été:": "counter" });
   expect(() => optionsOf(Buffer.from(yaml, "latin1"))).toThrow(
-    /cluster\.yaml is not a text in UTF-8: line 3 holds/,
+    /cluster\.yaml is not valid UTF-8: line 3 has/,
   );
 });
 
