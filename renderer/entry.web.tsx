@@ -32,7 +32,7 @@ addEventListener("hashchange", () => {
 if (token === null) {
   refuse(
     "This address lacks its token.",
-    "If the lab is open in another tab, choose “Open another window” in its menu “…” at the top right. Otherwise open the whole address that the lab printed in its terminal, with the part behind the #. The token is the lab’s password, so the address bar does not show it.",
+    "If the lab is open in another tab, choose “Open another window” in its menu “…” at the top right. Otherwise open the whole address that the lab printed in its terminal, with the part after the #. The token is the lab’s password, so the address bar does not show it.",
   );
 } else {
   const connection = connectWeb(token, () => labStore.setState({ connected: "refused" }));

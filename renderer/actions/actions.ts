@@ -222,7 +222,7 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
       keywords: "lose vector clock restart",
       ask: {
         title: `${begin} ${node} without its clock?`,
-        text: `Its vector clock is deleted and its data stays, so it gives new events numbers that it has used before. This cannot be undone.`,
+        text: `Its vector clock is deleted and its data stays, so it will reuse event counters. This cannot be undone.`,
         confirm: `${begin} without the clock`,
       },
       problem: status === "starting" ? `${node} is starting already.` : null,
@@ -236,7 +236,7 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
       group: "network",
       keys: "X",
       keywords: "partition cut off block",
-      problem: isAlone ?? (cut.length === links.length ? `${node} is cut off already.` : null),
+      problem: isAlone ?? (cut.length === links.length ? `${node} is already cut off.` : null),
       calls: [isolation(node, lab)],
     },
     {
@@ -247,7 +247,7 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
       group: "network",
       keywords: "heal unblock mend links",
       isHarmless: true,
-      problem: cut.length > 0 ? null : `No link of ${node} is cut.`,
+      problem: cut.length > 0 ? null : `No link of ${node} is blocked.`,
       calls: cut.length === 0 ? [] : [setAll(cut, { blocked: false })],
     },
     ...tableActions(lab, "fault", (menu) => menu.node(node)),
@@ -262,10 +262,10 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
     },
     {
       id: "partition.one-way",
-      title: `Let nothing out of ${node}`,
-      label: "Let nothing out",
+      title: `Block outgoing traffic of ${node}`,
+      label: "Block outgoing traffic",
       group: null,
-      keywords: "partition one-way cut",
+      keywords: "partition one-way cut let nothing out",
       problem: isAlone,
       calls: [{ command: "partition.make", params: { kind: "one-way", node } }],
     },
@@ -279,7 +279,7 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
       problem: null,
       ask: {
         title: `Wipe the disk of ${node}?`,
-        text: `${hasProcess ? `${node} is killed first. ` : ""}${kindOf(lab).wiping ?? "Its data, its log and its clock are deleted"}. This cannot be undone; the other nodes keep their copies.`,
+        text: `${hasProcess ? `${node} is killed first. ` : ""}${kindOf(lab).wiping ?? "Its data, its log and its clock are deleted"}. This cannot be undone; the other nodes keep their replicas.`,
         confirm: "Wipe the disk",
       },
       calls: [
@@ -298,8 +298,8 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
       ask: {
         title: `Remove ${node} from the cluster?`,
         text: hasProcess
-          ? `${node} leaves gracefully and hands its keys over. If that fails, it is not removed. To bring it back, add a new node.`
-          : `${node} is not running and cannot hand its keys over. To replace it, add a new node.`,
+          ? `${node} leaves gracefully and transfers its keys to their new owners. If that fails, it is not removed. To bring it back, add a new node.`
+          : `${node} is not running and cannot transfer its keys. To replace it, add a new node.`,
         confirm: "Remove the node",
       },
       calls: [{ command: "node.remove", params: { node } }],
@@ -321,17 +321,17 @@ export const clockActions = (node: string, { wrongClocks }: Lab): readonly Actio
   Object.entries(clockOffsets).map(([how, offset]) => ({
     id: `clock.${how.replaceAll(" ", "-")}`,
     title: `Set the wall clock of ${node} ${how}`,
-    label: offset === 0 ? "Set it right" : how,
+    label: offset === 0 ? "Reset the clock" : how,
     group: "clock",
     keywords: "skew",
     problem:
-      offset === 0 && wrongClocks?.includes(node) === false ? `The wall clock of ${node} is right.` : null,
+      offset === 0 && wrongClocks?.includes(node) === false ? `The wall clock of ${node} is correct.` : null,
     calls: [{ command: "node.clock", params: { node, offset } }],
   }));
 
 export const unimpaired = { latency: null, loss: 0, duplicate: 0, reorder: 0, bandwidth: null } as const;
 
-const isOpen = "The link is not cut.";
+const isOpen = "The link is not blocked.";
 
 function linkActions(a: string, b: string, lab: Lab): readonly Action[] {
   const way = (from: string, to: string): LinkSettings =>
@@ -344,21 +344,21 @@ function linkActions(a: string, b: string, lab: Lab): readonly Action[] {
   ];
   const oneWay = (from: string, to: string, { blocked }: LinkSettings): Action => ({
     id: `link.cut.${from}.${to}`,
-    title: `Cut only ${from} to ${to}`,
-    label: `Cut only ${from} to ${to}`,
+    title: `Block only ${from} to ${to}`,
+    label: `Block only ${from} to ${to}`,
     group: "network",
-    problem: blocked ? `${from} to ${to} is cut already.` : null,
+    problem: blocked ? `${from} to ${to} is already blocked.` : null,
     calls: [setAll([{ from, to }], { blocked: true })],
   });
   return [
     {
       id: "fault.cut",
-      title: `Cut ${link}`,
-      label: "Cut both ways",
+      title: `Block ${link}`,
+      label: "Block both ways",
       group: "network",
       keys: "X",
-      keywords: "partition block",
-      problem: there.blocked && back.blocked ? `${link} is cut already.` : null,
+      keywords: "partition cut",
+      problem: there.blocked && back.blocked ? `${link} is already blocked.` : null,
       calls: [setAll(bothWays, { blocked: true })],
     },
     {
@@ -405,19 +405,19 @@ function networkActions(lab: Lab): readonly Action[] {
     },
     {
       id: "partition.halves",
-      title: "Cut the network into halves",
-      label: "Cut into halves",
+      title: "Partition the network into halves",
+      label: "Partition into halves",
       group: "network",
-      keywords: "partition split brain",
+      keywords: "cut split brain",
       problem: needs(2),
       calls: [{ command: "partition.make", params: { kind: "halves" } }],
     },
     {
       id: "partition.majorities-ring",
-      title: "Cut so that each node sees another majority",
-      label: "Cut so that each node sees another majority",
+      title: "Partition into overlapping majorities",
+      label: "Partition into overlapping majorities",
       group: "network",
-      keywords: "partition majorities ring",
+      keywords: "cut ring so that each node sees another majority",
       problem: needs(4),
       calls: [{ command: "partition.make", params: { kind: "majorities-ring" } }],
     },
@@ -449,17 +449,17 @@ function healActions({ nodes, links, brokenDisks = [] }: Lab): readonly Action[]
       keys: "H",
       keywords: "unblock mend reconnect",
       isHarmless: true,
-      problem: network.length > 0 ? null : "No link is cut, slow or lossy.",
+      problem: network.length > 0 ? null : "No link is blocked, slow or lossy.",
       calls: [heal],
     },
     {
       id: "partition.heal-cuts",
-      title: "Reconnect cut links, keep latency and loss",
-      label: "Reconnect cut links, keep latency and loss",
+      title: "Reconnect blocked links, keep latency and loss",
+      label: "Reconnect blocked links, keep latency and loss",
       group: null,
-      keywords: "unblock mend",
+      keywords: "unblock mend cut",
       isHarmless: true,
-      problem: isCut ? null : "No link is cut.",
+      problem: isCut ? null : "No link is blocked.",
       calls: [{ command: "partition.heal", params: {} }],
     },
     {

@@ -38,7 +38,7 @@ export async function copyDisk(node: string): Promise<void> {
   if (copy === undefined) return;
   showToast({
     level: "info",
-    text: `The directory of ${node} is kept as “${copy.label}”.`,
+    text: `The data directory of ${node} was copied as “${copy.label}”.`,
     action: { label: "Show its storage", run: () => showStorage(node) },
   });
 }
@@ -106,9 +106,9 @@ function fileActions(node: string): readonly DiskAction[] {
   return [
     {
       id: "disk.copy",
-      label: "Keep a copy of its directory",
-      title: `Keep a copy of ${node}’s directory`,
-      keywords: "disk storage backup",
+      label: "Back up its data directory",
+      title: `Back up ${node}’s data directory`,
+      keywords: "disk storage backup keep a copy",
       isHarmless: true,
       needsProcess: false,
       group: "keep",

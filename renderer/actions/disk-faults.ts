@@ -69,7 +69,7 @@ export const healDisk: DiskGesture = {
 
 export const powerQuestion = (node: string) => ({
   title: `Cut the power of ${node}?`,
-  text: `It ends at once, and what it has written but not flushed is gone for good. What it has acknowledged stays, unless it was told not to flush.`,
+  text: `The node stops at once, and writes that it has not flushed are lost. Acknowledged writes survive, unless flushing is turned off.`,
   confirm: "Cut the power",
 });
 
@@ -83,7 +83,7 @@ export function describeFault(fault: LiveDiskFault): string {
     case "slow":
       return describeSlowDisk(fault.ms);
     case "heal":
-      return "the disk is sound";
+      return "the disk is healthy";
     case "power-cut":
       return "the power is cut";
     default:
@@ -115,9 +115,9 @@ export const firstFault: FaultForm = { kind: "fail", operation: "sync", nth: "1"
 /** The problem with the form's fields, or null. */
 export function faultProblem({ kind, nth, ms }: FaultForm): string | null {
   if (kind === "fail" && !(/^\d+$/.test(nth.trim()) && Number(nth) >= 1))
-    return "Which one fails is a whole number, counted from 1.";
+    return "The number of the operation that fails must be a whole number, 1 or more.";
   if (kind === "slow" && !(ms.trim() !== "" && Number(ms) >= 0 && Number(ms) <= 60_000))
-    return "A disk may be slower by 0 to 60,000 ms.";
+    return "The added latency must be between 0 and 60,000 ms.";
   return null;
 }
 

@@ -46,7 +46,7 @@ function declaredEnding(fault: Fault, lab: Lab): Ending | null {
     case "disk":
       return diskEnding(fault.node, fault.setting, lab);
     case "clock":
-      return by("Set the clock right", { command: "node.clock", params: { node: fault.node, offset: 0 } });
+      return by("Reset the clock", { command: "node.clock", params: { node: fault.node, offset: 0 } });
     case "rule":
       return fault.name === null
         ? null

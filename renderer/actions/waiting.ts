@@ -41,7 +41,7 @@ async function chooseInPast(verb: Verb, { label, message, from, to }: WaitingMes
   const same = continued.waiting.find(
     (each) => each.label === label && each.message === message && each.from === from && each.to === to,
   );
-  if (same === undefined) tellProblem(`Message ${label} does not wait in the new cluster. Choose again.`);
+  if (same === undefined) tellProblem(`Message ${label} is not pending in the new cluster. Choose again.`);
   else await choose(verb, same);
 }
 

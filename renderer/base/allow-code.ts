@@ -12,8 +12,8 @@ type ScenarioCommand = Extract<CommandName, "scenario.start" | "scenario.record"
 /** `mentioner` names what mentions the files. */
 export const mayRunCode = (mentioner: string, files: readonly string[]): Promise<boolean> =>
   confirm({
-    title: files.length === 1 ? "Run this code?" : "Run these files of code?",
-    text: `${mentioner} names code, which would run on the lab’s computer with all your rights. Run it only if you trust it.`,
+    title: files.length === 1 ? "Run this code?" : "Run these code files?",
+    text: `${mentioner} refers to code that would run on the lab’s computer with all your rights. Run it only if you trust it.`,
     files,
     confirm: "Run the code",
   });

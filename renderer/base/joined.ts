@@ -30,6 +30,6 @@ export const mayWrite = async (text: string): Promise<boolean> =>
   labStore.getState().lab?.joined === undefined ||
   confirm({
     title: "Write into the joined cluster?",
-    text: `${text} The data stays in the cluster when the lab has gone.`,
+    text: `${text} The data stays in the cluster after the lab disconnects.`,
     confirm: "Write",
   });

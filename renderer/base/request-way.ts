@@ -29,7 +29,7 @@ export interface Way {
 }
 
 export function describeOutcome({ began, reply }: Flow): string {
-  if (reply === undefined) return "It has not been answered yet.";
+  if (reply === undefined) return "There is no response yet.";
   const [after, error] = [duration(reply.at - began.at), detailOf(reply, "reply").error];
   return error === undefined
     ? `Done after ${after}.`
@@ -52,6 +52,6 @@ function fateOf(eventLog: EventLog, { first, last, isLate }: FlowStep): Fate {
     return isLate === true ? { fate: "late", said: `${said}, not needed` } : { fate: "counted", said };
   }
   const lost = first.message === undefined ? undefined : eventLog.lost(first.message);
-  if (lost === undefined) return { fate: "waiting", said: "… no answer came" };
+  if (lost === undefined) return { fate: "waiting", said: "… no response" };
   return { fate: "lost", said: `✕ lost: ${detailOf(lost, "lost").reason ?? "no reason given"}` };
 }

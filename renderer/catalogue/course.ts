@@ -26,10 +26,14 @@ export const paths: readonly (Part & { readonly about: string })[] = [
   { title: "Causality", about: "What “before” means without a common clock.", numbers: [1, 3, 4, 2, 5, 33] },
   {
     title: "Replication",
-    about: "What copies promise, and how they come to agree.",
+    about: "What replicas guarantee, and how they converge.",
     numbers: [10, 9, 12, 11, 13, 6, 7],
   },
-  { title: "Failures", about: "How nodes go on when one falls silent.", numbers: [17, 40, 41, 42, 19, 18] },
+  {
+    title: "Failures",
+    about: "How a cluster continues when a node stops responding.",
+    numbers: [17, 40, 41, 42, 19, 18],
+  },
   {
     title: "Consensus",
     about: "How Raft works, and why it has its rules.",

@@ -56,7 +56,7 @@ export function LessonsPlace() {
         {listing === "scenarios" ? (
           <ScenariosPanel />
         ) : scenarios === null ? (
-          <EmptyState title="The lessons are being read…" />
+          <EmptyState title="Loading the lessons…" />
         ) : (
           <Catalogue scenarios={scenarios} typed={typed} onClear={() => setTyped("")} />
         )}
@@ -91,8 +91,8 @@ function Catalogue(props: {
   return (
     <div className={styles["catalogue"]}>
       {typed.trim() === "" && (
-        <section aria-label="One lecture each">
-          <h3>One lecture each</h3>
+        <section aria-label="Lecture plans">
+          <h3>Lecture plans</h3>
           <ul className={styles["paths"]}>
             {paths.map((path) => (
               <PathCard

@@ -33,13 +33,13 @@ export function verdictOn(truth: ShownNode["status"], belief: MemberStatus): Ver
 export function verdictText(verdict: Verdict, belief: MemberStatus): string {
   switch (verdict) {
     case "agrees":
-      return "fits the truth";
+      return "correct";
     case "unknown":
       return "the lab cannot tell";
     case "behind":
       return belief === "suspect" ? "only suspected so far" : "not noticed yet";
     case "wrong":
-      return belief === "suspect" ? "suspected though it runs" : `taken for ${belief} though it runs`;
+      return belief === "suspect" ? "suspected, but running" : `believed ${belief}, but running`;
   }
 }
 

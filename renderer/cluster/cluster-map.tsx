@@ -54,7 +54,7 @@ export function ClusterMap({ isLarge = false }: { readonly isLarge?: boolean }) 
       {!hasNodes && (
         <EmptyState icon={Network} title="The nodes and their links appear here">
           <NoCluster>
-            Start a cluster from the cluster menu; draw a line across the links to cut them.
+            Start a cluster from the cluster menu; draw a line across the links to block them.
           </NoCluster>
         </EmptyState>
       )}
@@ -165,7 +165,7 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   );
   const { folded, usual } = placed;
   const room = { ...size, width: size.width - (folded.length > 0 ? foldEms * size.em : 0) };
-  const advice = isLive && refusal === null && nodes.length > 1 ? "Drag across links to cut them" : "";
+  const advice = isLive && refusal === null && nodes.length > 1 ? "Drag across links to block them" : "";
   const usualCaption = news === null ? mapCaption(copies, sides, links, room) || advice : describeCount(news);
   const resting = seenBy !== null && model.beliefs.has(seenBy) ? `Beliefs of ${seenBy}` : usualCaption;
 

@@ -52,8 +52,8 @@ export function sidesOf(nodes: readonly string[], blocked: ReadonlySet<string>):
 export function describeSides(sides: readonly (readonly string[])[]): string | null {
   const [first, second] = sides;
   if (first === undefined || second === undefined) return null;
-  if (sides.length > 2) return `cut into ${sides.length} sides`;
-  if (first.length + second.length === 2) return `${first[0]} ↔ ${second[0]} cut`;
+  if (sides.length > 2) return `${sides.length}-way partition`;
+  if (first.length + second.length === 2) return `${first[0]} ↔ ${second[0]} blocked`;
   return `${nodesLabel(first.length < second.length ? first : second)} cut off`;
 }
 
@@ -102,8 +102,8 @@ export function describeCut(plan: CutPlan): string {
       return `Release for a partition: ${describeSides(plan.groups)}`;
     case "links":
       return plan.pairs.length === 1
-        ? `Cuts ${plan.pairs[0]!.a} – ${plan.pairs[0]!.b} both ways`
-        : `Cuts ${plan.pairs.length} links both ways; the nodes stay connected`;
+        ? `Blocks ${plan.pairs[0]!.a} – ${plan.pairs[0]!.b} both ways`
+        : `Blocks ${plan.pairs.length} links both ways; the nodes stay connected`;
   }
 }
 

@@ -28,8 +28,8 @@ export function settingTexts(settings: LinkSettings): string[] {
   if (settings.latency !== null) texts.push(latencyText(settings.latency));
   if (settings.bandwidth) texts.push(`${bytesText(settings.bandwidth)}/s`);
   if (settings.loss > 0) texts.push(`${shareText(settings.loss)} lost`);
-  if (settings.duplicate > 0) texts.push(`${shareText(settings.duplicate)} twice`);
-  if (settings.reorder > 0) texts.push(`${shareText(settings.reorder)} overtaken`);
+  if (settings.duplicate > 0) texts.push(`${shareText(settings.duplicate)} duplicated`);
+  if (settings.reorder > 0) texts.push(`${shareText(settings.reorder)} reordered`);
   return texts;
 }
 
@@ -86,13 +86,13 @@ export function settingsProblem({
   bandwidth,
 }: LinkSettings): string | null {
   if (bandwidth != null && !(bandwidth >= 1 && bandwidth <= 1e10))
-    return "A limit lies between 0.001 and 10,000,000 kB/s.";
+    return "The bandwidth limit must be between 0.001 and 10,000,000 kB/s.";
   if (timesOf(latency).some((ms) => !(ms >= 0 && ms <= 60_000)))
-    return "A latency lies between 0 and 60,000 ms.";
+    return "The latency must be between 0 and 60,000 ms.";
   if (latency?.kind === "uniform" && latency.minMs > latency.maxMs)
     return "The shortest latency is longer than the longest one.";
   if ([loss, duplicate, reorder].some((share) => !(share >= 0 && share <= 1)))
-    return "A share lies between 0 and 100 %.";
+    return "A percentage must be between 0 and 100 %.";
   return null;
 }
 

@@ -24,7 +24,7 @@ export function LinkMatrix() {
   const nodes = shownNodes(model).map((node) => node.node);
   if (nodes.length < 2)
     return (
-      <EmptyState icon={Grid3x3} title="Every link from each node to each other appears here">
+      <EmptyState icon={Grid3x3} title="The links between all nodes appear here">
         Links exist between two nodes: add a node, or start a new cluster, from the cluster menu.
       </EmptyState>
     );

@@ -19,7 +19,7 @@ export function mapCaption(
   { width, em }: Size,
 ): string {
   const faults = links.filter(({ isHighlighted }) => isHighlighted).length;
-  const kind = keys.every(({ isStrong }) => isStrong) ? "strong copies" : "copies";
+  const kind = keys.every(({ isStrong }) => isStrong) ? "strong replicas" : "replicas";
   const isWritten = keys.some(
     ({ copies }) => copies.writes.size + copies.copies.length > 0 || copies.unknownAt?.length,
   );

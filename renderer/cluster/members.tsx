@@ -50,7 +50,7 @@ export function Members() {
       {news !== null && <SpreadChart news={news} />}
       <table
         className={styles["table"]}
-        aria-label="Beliefs: each row an observer, each column whom the belief is about"
+        aria-label="Beliefs: each row is an observer, and each column is an observed node"
       >
         <thead>
           <tr>

@@ -60,7 +60,7 @@ export function describeNode(facts: NodeFacts): string {
     facts.node,
     statusLabel(facts.status),
     facts.failure,
-    facts.clockLost ? "without the clock it had" : null,
+    facts.clockLost ? "without its previous clock" : null,
     facts.label?.text ?? null,
     facts.isTraitor === true ? "traitor" : null,
     facts.leads,

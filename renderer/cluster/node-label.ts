@@ -118,7 +118,7 @@ function notesOn(facts: NodeFacts, showsDoubt: boolean, isCrowded: boolean): Row
   if (status === "paused") note(status, "warning");
   else if (status === "unreachable") note("lab not connected", "plain");
   else if (status !== "running") note(statusLabel(status), status === "starting" ? "plain" : "down");
-  if (status === "leave failed") note("keep its folder", "down");
+  if (status === "leave failed") note("keep its data", "down");
   if (!/^node-\d+$/.test(node) && shortName(node) !== node) note(ellipsise(node, 16), "plain");
   note(leads, "plain");
   for (const warning of facts.warnings ?? []) note(warning, "warning");

@@ -120,7 +120,7 @@ function shortener({ nodes, keys }: Given): LabelOptions["shorten"] {
 
 /** The faults of a link in a few words, one line for each. */
 function faultTexts(link: ShownLink): string[] {
-  const cut = link.there?.blocked === true && link.back?.blocked === true ? "cut" : "cut one way";
+  const cut = link.there?.blocked === true && link.back?.blocked === true ? "blocked" : "blocked one way";
   const texts = [link.there, link.back].flatMap((settings) =>
     settings === undefined ? [] : settings.blocked ? [cut] : settingTexts(settings),
   );

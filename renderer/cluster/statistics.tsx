@@ -57,7 +57,7 @@ function Messages({ rates }: { readonly rates: Rates }) {
   return (
     <ScrollPart className={styles["card"]} label="Messages by kind">
       <h3>Messages sent</h3>
-      {rates.messages.length === 0 && <p className={styles["none"]}>No message in this stretch.</p>}
+      {rates.messages.length === 0 && <p className={styles["none"]}>No messages in this period.</p>}
       <ul className={styles["messages"]}>
         {rates.messages.map(({ name, op, perSecond: rate, lost }) => (
           <li key={name}>

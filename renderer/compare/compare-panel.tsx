@@ -71,7 +71,7 @@ function OwnSessions() {
       {sides.map((side) => (
         <Select
           key={side}
-          aria-label={`The ${side} session`}
+          aria-label={`The ${side} recording`}
           value={chosen(side).session}
           onValue={(id) => setIds({ ...ids, [side]: id })}
           options={sessions.map(({ id, name, createdAt }) => [id, `${name} (${dateText(createdAt)})`])}
@@ -79,7 +79,7 @@ function OwnSessions() {
       ))}
       <Button
         icon={Columns2}
-        onClick={() => void compare("Two sessions", { left: chosen("left"), right: chosen("right") })}
+        onClick={() => void compare("Two recordings", { left: chosen("left"), right: chosen("right") })}
       >
         Compare these
       </Button>

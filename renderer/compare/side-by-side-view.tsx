@@ -38,7 +38,7 @@ export function SideBySideView({
       <table aria-labelledby={id} style={{ maxWidth: `${16 + 20 * columns.length}em` }}>
         <thead>
           <tr>
-            <td aria-label="Figure" />
+            <td aria-label="Measurement" />
             {columns.map(({ title, about }, column) => (
               <th key={column} scope="col">
                 {title}

@@ -15,7 +15,7 @@ async function setLoad(load: { readonly running: boolean; readonly opsPerSecond?
 
 const loadRefusal = (state: LabStore): string | null =>
   isByHand(state)
-    ? "The load rests while you deliver messages by hand. Choose a speed first."
+    ? "The load is suspended while you deliver messages by hand. Choose a speed first."
     : refusalOf(state.lab, ["load.set"]);
 
 export const clusterCommands: readonly WindowCommand[] = [

@@ -159,7 +159,7 @@ function ChipRow({ faults }: { readonly faults: readonly Fault[] }) {
       {/* An open list stays while the row is fitted again. */}
       {(more > 0 || isOpen) && (
         <Popover label="Active faults" button={button} isOpen={isOpen} onOpenChange={setOpen}>
-          <FaultChips label="More faults in force" faults={faults.slice(count)} />
+          <FaultChips label="More active faults" faults={faults.slice(count)} />
         </Popover>
       )}
     </div>

@@ -10,7 +10,7 @@ import { paceTexts, paceTitles, simulatedPaceTexts } from "./speeds.ts";
 
 const titles = { ...paceTitles, hand: "By hand" };
 const shortTitles = { real: "Real", slow: "Slow", hand: titles.hand };
-const handText = "The nodes’ timers and the load stand still. Each message waits until you deliver it.";
+const handText = "The nodes’ timers and the load are frozen. Each message waits until you deliver it.";
 
 function Option({ name, about }: { readonly name: keyof typeof titles; readonly about: string }) {
   const chosen = useLab((state) => (isByHand(state) ? "hand" : state.lab?.pace));

@@ -44,7 +44,7 @@ function cutOff(sides: readonly (readonly string[])[], nodes: readonly string[])
 }
 
 const replacing =
-  "This replaces the partition that is in force. To add to it, isolate a node (X), or drag across links.";
+  "This replaces the current partition. To add to it, isolate a node (X), or drag across links.";
 
 function PartitionForm({ close }: { readonly close: () => void }) {
   const nodes = useLab(useShallow((state) => labAtChoice(state)?.nodes.map(({ id }) => id) ?? []));
@@ -93,7 +93,7 @@ function PartitionForm({ close }: { readonly close: () => void }) {
         {problem !== null
           ? "Cut off"
           : sides.length > 1
-            ? "Cut into three sides"
+            ? "Partition into three sides"
             : `Cut off ${nodesLabel(sides[0]!)}`}
       </Button>
       <OtherKinds nodes={nodes} close={close} />
@@ -103,7 +103,7 @@ function PartitionForm({ close }: { readonly close: () => void }) {
 
 const ofOneNode = {
   "partition.bridge": "Leave one node as the only bridge",
-  "partition.one-way": "Let nothing out of one node",
+  "partition.one-way": "Block a node’s outgoing traffic",
 };
 
 function OtherKinds({ nodes, close }: { readonly nodes: readonly string[]; readonly close: () => void }) {
@@ -121,7 +121,7 @@ function OtherKinds({ nodes, close }: { readonly nodes: readonly string[]; reado
     <div className={styles["kinds"]}>
       {side !== null && hasRing && (
         <Button variant="quiet" onClick={closing(() => cutOff([side], nodes))}>
-          <span>Cut between the owners of {key}</span>
+          <span>Partition the owners of {key}</span>
         </Button>
       )}
       {ofNetwork.map((action) => (

@@ -7,11 +7,11 @@ export const paceTitles: Readonly<Record<Pace, string>> = { slow: "Slow motion",
 
 /** One sentence for each pace. */
 export const paceTexts: Readonly<Record<Pace, string>> = {
-  slow: "Every message between nodes takes a third of a second or more, so that one can follow it. The nodes and what they say are real.",
-  real: "Messages take as long as they do on this machine: some microseconds. Arrows are vertical unless one zooms in.",
+  slow: "Every message between nodes takes a third of a second or more, so that you can follow it. The nodes and their messages are real.",
+  real: "Messages take as long as they do on this machine: a few microseconds. Arrows are vertical unless you zoom in.",
 };
 
 export const simulatedPaceTexts: Readonly<Record<Pace, string>> = {
-  slow: "Every message between nodes takes a third of a second or more, so that one can follow it.",
-  real: "Messages take a millisecond, as in a data centre. Arrows are vertical unless one zooms in.",
+  slow: "Every message between nodes takes a third of a second or more, so that you can follow it.",
+  real: "Messages take a millisecond, as in a data centre. Arrows are vertical unless you zoom in.",
 };

@@ -20,10 +20,10 @@ export function AnswerList({
   readonly node: string;
 }) {
   return (
-    <section className={styles["answers"]} aria-label="Answers" aria-live="polite">
+    <section className={styles["answers"]} aria-label="Responses" aria-live="polite">
       {operations.length === 0 && (
         <p className={styles["hint"]}>
-          Answers appear here, with the replicas that took part. Write a value, then follow it on the
+          Responses appear here, with the replicas that took part. Write a value, then follow it on the
           timeline.
         </p>
       )}

@@ -63,8 +63,8 @@ export function remedy(
     paused.length > 0 && `resume ${nodesLabel(paused)}`,
   ].filter((way) => way !== false);
   const advice = ways.length === 0 ? "try again" : listed(ways, "or");
-  if (shortfall.kind === "node") return `${shortfall.node} did not answer: ${advice}.`;
-  return `${needsMajority ? "No majority answered" : "Too few replicas answered"}: ${advice}.`;
+  if (shortfall.kind === "node") return `${shortfall.node} did not respond: ${advice}.`;
+  return `${needsMajority ? "No majority responded" : "Too few replicas responded"}: ${advice}.`;
 }
 
 const done = { put: "Written", get: "Read", delete: "Deleted" } as const;
@@ -72,9 +72,9 @@ const done = { put: "Written", get: "Read", delete: "Deleted" } as const;
 export function headline(operation: Operation): string {
   const { answer, failure, op } = operation;
   if (failure !== null) return failure.message;
-  if (answer === null) return "Waiting for the answer…";
+  if (answer === null) return "Waiting for the response…";
   const ms = `${answer.latencyMs < 10 ? answer.latencyMs.toFixed(1) : Math.round(answer.latencyMs)} ms`;
-  if (answer.repeated) return `Carried out before under this token, and not again; answered in ${ms}`;
+  if (answer.repeated) return `Already applied with this token, so not repeated; responded in ${ms}`;
   if (answer.raft !== undefined) {
     const what =
       op !== "get" ? "Committed as" : answer.values.length === 0 ? "No strong value at" : "Read at";
@@ -84,7 +84,7 @@ export function headline(operation: Operation): string {
   if (answer.replicas.length === 0)
     return `${op === "get" && answer.values.length === 0 ? "No value, read" : done[op]} in ${ms}`;
   if (op !== "get") return `${done[op]} on ${countOf(answer)} in ${ms}`;
-  if (answer.values.length === 0) return `No value, says ${countOf(answer)}, in ${ms}`;
+  if (answer.values.length === 0) return `No value on ${countOf(answer)}, read in ${ms}`;
   if (isMerged(answer))
     return `${answer.values.length} versions merged into one, read from ${countOf(answer)} in ${ms}`;
   if (answer.values.length > 1)

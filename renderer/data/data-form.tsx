@@ -128,7 +128,7 @@ export function DataForm({ form }: { readonly form: FormName }) {
         </>
       )}
       {own.length > 0 && node !== null && (
-        <Fold title={`Answers (${own.length})`}>
+        <Fold title={`Responses (${own.length})`}>
           <AnswerList operations={own} node={node} />
         </Fold>
       )}
@@ -222,7 +222,7 @@ function Through(props: {
   );
 }
 
-const quorumLabels = { r: "R: replies to wait for", w: "W: copies to wait for" } as const;
+const quorumLabels = { r: "R: responses to wait for", w: "W: replicas to wait for" } as const;
 
 function QuorumPicker({ name, of }: { readonly name: "r" | "w"; readonly of: Replication }) {
   const quorum = useData((state) => state.quorum);
@@ -273,7 +273,7 @@ function LastRead({
   const last = useData(({ key }) => operations.find((each) => each.key === key));
   if (last?.op !== "get" || last.answer === null) return null;
   return (
-    <ol aria-label="Last answer">
+    <ol aria-label="Last response">
       <Answer operation={last} node={node} isNewest />
     </ol>
   );

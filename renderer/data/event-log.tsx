@@ -321,7 +321,7 @@ function List(props: {
           </tbody>
         </table>
       </div>
-      {count === 0 && <p className={styles["none"]}>{problem ?? "No event fits the filter."}</p>}
+      {count === 0 && <p className={styles["none"]}>{problem ?? "No event matches the filter."}</p>}
     </div>
   );
 }

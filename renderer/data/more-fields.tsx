@@ -11,7 +11,7 @@ import { type Asked, consistencyOf, useData, chooseConsistency } from "./operati
 
 /** The option that leaves a setting to the cluster. */
 const Default = ({ is }: { readonly is: string | number | undefined }) => (
-  <option value="">{is === undefined ? "as the cluster" : `${is} (default)`}</option>
+  <option value="">{is === undefined ? "cluster default" : `${is} (default)`}</option>
 );
 
 /** A joined cluster may not have told it. */
@@ -54,7 +54,7 @@ export function MoreFields({
       ) : (
         <SelectField
           label="Quorum"
-          hint="Sloppy: stand-ins count for owners out of reach."
+          hint="Sloppy: fallback nodes count for unreachable owners."
           value={asked.sloppy}
           onValue={(sloppy) => set({ sloppy })}
         >
@@ -68,8 +68,8 @@ export function MoreFields({
           label="Consistency"
           hint={
             isStrong
-              ? "Strong keys are a store of their own."
-              : "Causal: never less than was read or written here before."
+              ? "Strong keys are separate from eventual keys."
+              : "Causal: reads include this client’s earlier reads and writes."
           }
           value={consistencyOf(key).consistency}
           onValue={chooseConsistency}
@@ -82,7 +82,7 @@ export function MoreFields({
       )}
       <InputField
         label="Request token"
-        hint="A write under the same token is carried out once."
+        hint="Writes with the same token are applied only once."
         mono
         maxLength={100}
         value={asked.token}

@@ -29,7 +29,7 @@ const valuesOf = (answer: DataAnswer | undefined) => answer?.values.map(({ value
 export function describeReplacing(write: PlannedWrite): string {
   const { key, strategy, mode, memory, isCausal } = write;
   if (strategy === "last-write-wins")
-    return "The last write wins: only the value with the highest stamp stays.";
+    return "The last write wins: only the value with the highest timestamp stays.";
   if (strategy !== "siblings") return `The strategy “${strategy}” decides what becomes of the other values.`;
   const plain = withoutSession(write);
   if (!isCausal || memory.session === undefined) return plain;

@@ -68,7 +68,7 @@ export async function ask(node: string, request: Request): Promise<Answer> {
   try {
     const { result, sent = request } = await connection!.call("node.call", { node, request });
     const answer = result === null ? (request.kind === "get" ? "nothing" : "ok") : shortJson(result);
-    return { isOk: true, text: `${node} answered ${requestText(sent as Request)}: ${answer}` };
+    return { isOk: true, text: `${node} responded to ${requestText(sent as Request)}: ${answer}` };
   } catch (error) {
     return { isOk: false, text: `${capitalised(request.kind)} at ${node} failed: ${messageOf(error)}` };
   }
@@ -84,7 +84,7 @@ export async function sendNext(node: string, kind: string): Promise<void> {
 export function requestProblemOf(node: string, kind: string): string | null {
   const { lab } = labStore.getState();
   const isTaken = liveKind({ lab }).hosting?.requestsOf(lab, node).includes(kind) ?? true;
-  return isTaken ? problemOf(node) : `${node} does not take the request “${kind}”.`;
+  return isTaken ? problemOf(node) : `${node} does not accept the request “${kind}”.`;
 }
 
 export const requestItem = (node: string, kind: string): Omit<MenuItem, "label"> => ({

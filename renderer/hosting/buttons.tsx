@@ -65,7 +65,7 @@ function FormButton({ label, title, Content }: Hosting["form"]) {
 
 export function AgainButton() {
   return (
-    <Tooltip text="Start all nodes anew, as after an edit" keys="Shift+R">
+    <Tooltip text="Start all nodes from scratch, for example after an edit" keys="Shift+R">
       <Button variant="quiet" icon={RotateCw} onClick={() => runCommand("cluster.again")}>
         Start again
       </Button>

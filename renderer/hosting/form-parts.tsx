@@ -58,7 +58,7 @@ export function PathField(props: {
   // After a double click, nobody knows the folder where the lab was started.
   const paths =
     pathOf === undefined
-      ? "Paths count from the folder where the lab was started."
+      ? "Paths are relative to the folder where the lab was started."
       : "Choose the file, or type its whole path.";
   return (
     <Field label={props.label} hint={`${props.hint} ${paths}`}>

@@ -56,7 +56,7 @@ function NoRequests() {
   const own = useKind().hosting?.withoutRequests;
   const takesNone = useLab(({ mode, lab }) => mode.kind === "live" && requestKinds(lab).length === 0);
   if (takesNone && own !== undefined) return own;
-  return <EmptyState icon={MessagesSquare} title="Requests of clients appear here, with their answers" />;
+  return <EmptyState icon={MessagesSquare} title="Client requests appear here, with their responses" />;
 }
 
 export function RequestsView({ isLarge = false }: ViewProps) {

@@ -8,7 +8,7 @@ import { isDown, type ModelNodeStatus } from "../../shared/trace/faults/processe
 const statusSentences: Readonly<Record<ModelNodeStatus, string>> = {
   starting: "It is starting.",
   running: "It is running.",
-  paused: "It is paused: it is frozen and answers nothing.",
+  paused: "It is paused: it is frozen and does not respond.",
   unreachable: "The lab has no connection to it, and does not know what it does. It may still run.",
   stopped: "It was stopped. Its data is still on its disk.",
   "leave failed": "Its leave failed, and its process has ended.",
@@ -38,7 +38,7 @@ export function nodeSentence(
   const has = (kind: Fault["kind"]) => faults.some((fault) => fault.kind === kind);
   const parts = [
     status === "running" && clockLost
-      ? "It runs without the clock it had: its stamps repeat."
+      ? "It has lost its clock, so it reuses timestamps."
       : disk && isDown(status) && (disk === "wipe" || status !== "failed")
         ? diskSentences[disk]
         : (own ?? statusSentences[status]),
@@ -59,7 +59,7 @@ function reachSentences(node: string, faults: readonly Fault[]): (string | false
   return [
     both.length > 0 && `It cannot reach ${some(both)}.`,
     out!.length > 0 && `It cannot send to ${some(out!)}.`,
-    back!.length > 0 && `It cannot hear ${some(back!)}.`,
+    back!.length > 0 && `It cannot receive from ${some(back!)}.`,
   ];
 }
 

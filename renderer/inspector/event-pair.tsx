@@ -45,7 +45,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
   const { title, sentence, caveat } = isSetBack
     ? {
         title: "A clock that ran backwards",
-        sentence: `${first.node} lost its clock between the two. Whoever compares their clocks takes the later event for the older one.`,
+        sentence: `${first.node} lost its clock between the two. By their clocks, the later event appears to be the earlier one.`,
         caveat: null,
       }
     : describePair(eventLog, causality, [a, b], relation, cursor);
@@ -64,10 +64,10 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
       {a.clock !== null && b.clock !== null && (
         <ClockTable events={namedApart(a, b)} story={story}>
           {relation === "concurrent"
-            ? "Each is ahead of the other somewhere."
+            ? "Each clock has an entry that is greater than in the other."
             : relation === "same"
-              ? "One step has one clock."
-              : "The earlier one is nowhere ahead."}{" "}
+              ? "Events of the same step share a clock."
+              : "No entry of the earlier clock is greater than in the later clock."}{" "}
           {caveat}
         </ClockTable>
       )}

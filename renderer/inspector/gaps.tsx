@@ -41,8 +41,8 @@ export function SelectedGap({ gap }: { readonly gap: Gap }) {
         <p>{gapSentence(gap)}</p>
       </header>
       <p>
-        A gap is not a crash. Messages to {gap.node} may have arrived, and it may have answered them. Light
-        cones and explanations use only what is recorded.
+        A gap is not a crash. Messages to {gap.node} may have arrived, and it may have responded to them.
+        Light cones and explanations use only what is recorded.
       </p>
       <dl className={styles["facts"]}>
         <Fact name="From">{elapsed(gap.from - eventLog.first, 100)}</Fact>

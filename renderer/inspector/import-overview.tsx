@@ -31,7 +31,7 @@ export function ImportOverview() {
   const failures = trace?.events.filter((event) => failureOf(event) !== null) ?? failuresIn(eventLog);
   const guessed = trace?.events.filter((event) => guessesOf(event).length > 0) ?? guessedIn(eventLog);
   return (
-    <article className={frame["inspector"]} aria-label="The imported session">
+    <article className={frame["inspector"]} aria-label="The imported recording">
       {trace === null ? (
         <WholeHeader eventLog={eventLog} />
       ) : (

@@ -32,8 +32,8 @@ export function Inspector() {
       if (LiveOverview && isLive) return <LiveOverview />;
       return (
         <EmptyState icon={MousePointerClick} title="Nothing is selected">
-          Click an event on the timeline to see its clock, what caused it and what it could have known. Nodes,
-          keys and links explain themselves here too.
+          Click an event on the timeline to see its clock, what caused it and what it could have known. You
+          can also select a node, key or link.
         </EmptyState>
       );
     default:

@@ -123,7 +123,7 @@ function sentenceOf(eventLog: EventLog, all: KeyCopies, owners: readonly NodeId[
     .filter(({ node, versions }) => versions.length > 1 && owners.includes(node))
     .map(({ node }) => node);
   if (behind.length === 0 && outdated.length > 0)
-    return `Its newest version is ${value}. On ${listed(outdated)}, a replaced one still stands beside it.`;
+    return `Its newest version is ${value}. On ${listed(outdated)}, a superseded version is still stored as a sibling.`;
   if (behind.length === 0) return `Its replicas agree on ${value}.${discarded}`;
   return `Its newest version is ${value}. ${listed(behind)} ${behind.length === 1 ? "does" : "do"} not have it.${discarded}`;
 }

@@ -49,7 +49,7 @@ export function LinkInspector({ from, to }: Link) {
       </header>
       {isLive && <Actions from={from} to={to} edit={() => setEdited(true)} />}
       <Faults faults={faults} of="this link" />
-      <Fold title="Messages that faults touched">
+      <Fold title="Messages affected by faults">
         {ways.map((link) => (
           <Section key={link} title={link.replace(">", " to ")}>
             <dl className={styles["facts"]}>
@@ -68,7 +68,7 @@ export function LinkInspector({ from, to }: Link) {
 function linkSentence({ from, to }: Link, faults: readonly Fault[], hasStreams: boolean): string {
   const cut = faults.flatMap((fault) => (fault.kind === "impaired" ? [] : linksOf(fault)));
   const [isOut, isBack] = [cut.includes(pairName(from, to)), cut.includes(pairName(to, from))];
-  if (isOut && isBack) return "The link is cut: no message passes either way.";
+  if (isOut && isBack) return "The link is blocked: no message passes either way.";
   if (isOut || isBack)
     return `Messages from ${isOut ? from : to} to ${isOut ? to : from} are ${hasStreams ? "held" : "dropped"}. The other way is open.`;
   return faults.length > 0 ? "The link is open, but slow or unreliable." : "The link is open both ways.";

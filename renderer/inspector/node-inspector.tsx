@@ -74,7 +74,9 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
       {Facts && <Facts node={node} />}
       <Gaps node={node} until={model.at} />
       {doubts.length > 0 && (
-        <Section title={`Doubted by ${doubts.length} of ${plural(opinions.length, "running node")}`}>
+        <Section
+          title={`Suspected or declared dead by ${doubts.length} of ${plural(opinions.length, "running node")}`}
+        >
           <Opinions opinions={doubts} />
         </Section>
       )}
@@ -88,7 +90,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
           <dl className={styles["facts"]}>
             <Fact name="Clock store">{known.clockStore ?? "not known yet"}</Fact>
             {live !== undefined && <Fact name="Log">{live.storage.log}</Fact>}
-            {live !== undefined && <Fact name="Folder">{live.dataDir}</Fact>}
+            {live !== undefined && <Fact name="Data directory">{live.dataDir}</Fact>}
           </dl>
           <Button onClick={() => showStorage(node)}>Show its storage</Button>
         </Fold>

@@ -130,9 +130,10 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
       {isRestart && <Recovery start={lead} />}
       {!isRestart && shown.clock !== null && !hidesClock && (
         <ClockTable events={[shown]} story={story}>
-          For each node, the number of its {story === null ? "events" : "marks"} that lead here. Shift+click
+          Each entry counts that node’s {story === null ? "events" : "marks"} in the causal past. Shift+click
           another one to compare.
-          {conesWithGaps(eventLog, event).includes("past") && " What lies in a gap is not counted."}
+          {conesWithGaps(eventLog, event).includes("past") &&
+            " Events in a gap of the recording are not counted."}
         </ClockTable>
       )}
       <EventQuestions event={event}>
@@ -146,7 +147,7 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
         <EventList title="Recorded events of this step" events={shown.mark.events} />
       )}
       {request !== undefined && (
-        <Fold title="The way of its request">
+        <Fold title="Request path">
           <RequestFlowSection eventLog={eventLog} request={request} selected={event.id} />
         </Fold>
       )}

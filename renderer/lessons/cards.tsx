@@ -132,11 +132,11 @@ export function Cards() {
   if (!isLive) {
     return isSite ? (
       <EmptyState title="These need the simulated cluster.">
-        They write, cut and kill. Go to it to try them.
+        They write values, partition the network and kill nodes. Go to that cluster to try them.
       </EmptyState>
     ) : (
       <EmptyState title="These need the live cluster.">
-        They write, cut and kill for real. Go back to live to try them.
+        They write values, partition the network and kill real nodes. Go back to live to try them.
       </EmptyState>
     );
   }

@@ -10,7 +10,7 @@ export const here = (guide: Guide): number => guide.eventLog().all.at(-1)?.id ??
 export function someNode(guide: Guide, preferred: readonly string[]): string {
   const running = runningNodes(guide.lab());
   const node = preferred.find((each) => running.includes(each)) ?? running[0];
-  if (node === undefined) throw new Error("No node runs. Start one with the button Restart.");
+  if (node === undefined) throw new Error("No node is running. Start one with the Restart button.");
   return node;
 }
 

@@ -50,7 +50,7 @@ export const guide: Guide = {
   },
   lab() {
     const { lab } = labStore.getState();
-    if (lab === null) throw new Error("The lab has not answered yet. Try again in a moment.");
+    if (lab === null) throw new Error("The lab has not responded yet. Try again in a moment.");
     return lab;
   },
   until: (what, pick) =>

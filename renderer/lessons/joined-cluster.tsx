@@ -40,7 +40,7 @@ export function JoinedCluster({ children }: { readonly children: ReactNode }) {
         {hasKeys && <Fact name="Writes">{refusalOf(lab, ["data.put"]) ?? writes}</Fact>}
         <Fact name="Faults">
           {refusalOf(lab, ["partition.make"]) ??
-            "Pauses, cuts and slow links are possible. They end when the lab goes away."}
+            "Pauses, partitions and slow links are possible. They end when the lab disconnects."}
         </Fact>
       </dl>
       <div className={parts["actions"]}>
@@ -51,7 +51,7 @@ export function JoinedCluster({ children }: { readonly children: ReactNode }) {
         )}
         <Button onClick={() => runCommand("cluster.unjoin")}>Stop watching…</Button>
       </div>
-      <Fold title="Cards, which ask before they write">{children}</Fold>
+      <Fold title="Guided steps (they ask before writing)">{children}</Fold>
     </section>
   );
 }

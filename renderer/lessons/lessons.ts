@@ -51,7 +51,7 @@ export interface Lesson extends Needing {
 const follow: Lesson = {
   id: "follow",
   title: "Write a value and follow it",
-  text: "One write becomes messages, copies and a reply. See how a reader elsewhere learns of it.",
+  text: "Follow one write to its replicas, and see how a read on another node finds it.",
   key: "drink",
   commands: ["data.put"],
   needs: ["keys"],
@@ -97,8 +97,8 @@ export function sidesAround(owners: readonly string[], nodes: readonly string[])
 
 const cut: Lesson = {
   id: "cut",
-  title: "Cut the network and write on both sides",
-  text: "Two clients write the same key, neither side hears of the other. Which value is right?",
+  title: "Partition the network and write on both sides",
+  text: "Two clients write the same key on different sides of a partition. Which value is right?",
   key: "meeting",
   commands: ["partition.make", "data.put"],
   needs: ["dots", "ring", "membership"],
@@ -107,8 +107,8 @@ const cut: Lesson = {
     let writes: readonly Written[] = [];
     return [
       {
-        action: "Cut the network",
-        text: `Find the owners of the key “${key}” and cut between them, so that each side holds a copy.`,
+        action: "Partition the network",
+        text: `Find the owners of the key “${key}” and separate them, so that each side has a replica.`,
         async perform() {
           const owners = guide.ownersOf(key);
           if (owners.length < 2)
@@ -122,7 +122,7 @@ const cut: Lesson = {
       },
       {
         action: "Write on both sides",
-        text: "Each write waits for one copy only (W = 1), so neither needs the other side.",
+        text: "Each write waits for only one replica (W = 1), so neither needs the other side.",
         async perform() {
           const writeOn = (side: readonly string[], value: string) =>
             write(guide, { node: someNode(guide, side), key, value, context: {}, w: 1 });
@@ -135,7 +135,7 @@ const cut: Lesson = {
       },
       {
         action: "Heal and read",
-        text: "Let the sides find each other again. Then ask every owner for its copy.",
+        text: "Heal the partition. Then read the key from every owner.",
         async perform() {
           const since = here(guide);
           await guide.call("partition.heal", {});
@@ -163,7 +163,7 @@ const untilAllAlive = (guide: Guide) =>
 
 async function killNode(guide: Guide, node: string): Promise<void> {
   if (runningNodes(guide.lab()).length < 2)
-    throw new Error("This needs a second running node. Start or add one in the menu of the cluster.");
+    throw new Error("This needs a second running node. Start or add one in the cluster menu.");
   await guide.call("node.kill", { node });
   await guide.until(`${node} to be gone`, (state) => {
     const isRecorded = modelAt(state.eventLog, null).nodes.get(asNodeId(node))?.status === "killed";
@@ -222,7 +222,7 @@ const kill: Lesson = {
     }
     const killLeader: LessonStep = {
       action: "Kill the leader",
-      text: "A crash, without a goodbye. The others notice it only by the silence, which takes some seconds.",
+      text: "The leader crashes without warning. The others detect it by a timeout, which takes a few seconds.",
       async perform() {
         victim = await guide.until("a leader", () => guide.leaderOf(key));
         await killNode(guide, victim);

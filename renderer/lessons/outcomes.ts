@@ -49,7 +49,7 @@ export function holdersOf(eventLog: EventLog, key: string, value: string) {
 }
 
 const describeFailure = ({ request, reply }: Asked, what: string) =>
-  `The ${what} at ${request.node} failed: ${reply === request ? "no answer came" : outcomeLabel(reply)}.`;
+  `The ${what} at ${request.node} failed: ${reply === request ? "no response arrived" : outcomeLabel(reply)}.`;
 
 export const hasHints = (eventLog: EventLog, key: string): boolean =>
   copiesNow(eventLog, key).hints.length > 0;
@@ -60,7 +60,7 @@ function describeHints(eventLog: EventLog, key: string): string | false {
   const holders = [...new Set(hints.map(({ holder }) => holder))];
   return (
     hints.length > 0 &&
-    `${named(holders)} kept a hint for ${named(hints.map(({ target }) => target))}: a copy to hand over later.`
+    `${named(holders)} kept a hint for ${named(hints.map(({ target }) => target))}: a write to deliver later.`
   );
 }
 
@@ -93,13 +93,17 @@ export function describeWrite(eventLog: EventLog, written: Written): string {
     answer.raft === undefined
       ? `${named(confirmersOf(eventLog, written))} had confirmed it`
       : `the leader of term ${answer.raft.term} had committed it`;
-  return joined(held, `The client had its answer${after}, when ${confirmed}.`, describeHints(eventLog, key));
+  return joined(
+    held,
+    `The client got its response${after}, when ${confirmed}.`,
+    describeHints(eventLog, key),
+  );
 }
 
 function describeAnswer(read: Asked): string {
   if (read.answer === null) return describeFailure(read, "read");
   const values = valuesOf(read.answer);
-  return `${read.request.node} ${values.length === 0 ? "found no value" : `answered ${quoted(values)}`}.`;
+  return `${read.request.node} ${values.length === 0 ? "found no value" : `returned ${quoted(values)}`}.`;
 }
 
 /** A read that follows one write. */
@@ -107,8 +111,8 @@ export function describeRead(read: Asked, { value }: Written): string {
   const said = describeAnswer(read);
   if (read.answer === null) return said;
   return read.answer.values.some((each) => each.value === value)
-    ? `${said} A chain of arrows leads from the write to this answer.`
-    : `${said} No copy that it asked held ${quoted([value])} as its newest value.`;
+    ? `${said} A chain of arrows leads from the write to this response.`
+    : `${said} No replica that it read held ${quoted([value])} as its newest value.`;
 }
 
 /** Two writes on the two sides of a cut. */
@@ -123,7 +127,7 @@ export function describeSplitWrites(
     failed.length === 0 && "Both clients were told that their value is stored.",
     areConcurrent
       ? "No chain of arrows leads from one write to the other."
-      : "The cut did not hold: a chain of arrows leads from one write to the other.",
+      : "The partition did not hold: a chain of arrows leads from one write to the other.",
     describeHints(eventLog, writes[0]!.key),
   );
 }
@@ -175,7 +179,7 @@ function describeRepairs(
     return lacking.length > 0 && `${named(lacking)} still lacked ${quoted([value])}.`;
   });
   const hasHint = gains.some(({ by }) => by === "hint");
-  return joined(...brought, hasHint && "A hint is a copy that waits for an owner out of reach.", ...lacked);
+  return joined(...brought, hasHint && "A hint is a write that is kept for an unreachable owner.", ...lacked);
 }
 
 /** The read after a heal. `since` is the last event before the heal. */
@@ -191,7 +195,7 @@ export function describeReunion(
     describeAnswer(read),
     writes.every(({ answer }) => answer !== null) && "Both writes had succeeded, with W = 1.",
     kept.length === values.length && "Neither client knew of the other's value, so both are kept.",
-    discarded.length > 0 && `The last write wins here, so ${quoted(discarded)} was thrown away.`,
+    discarded.length > 0 && `The last write wins here, so ${quoted(discarded)} was discarded.`,
     describeRepairs(eventLog, read, kept, owners, since),
   );
 }

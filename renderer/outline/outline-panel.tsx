@@ -73,7 +73,7 @@ export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
       <OutlineTree key={unfolding.filter} rows={listed} {...{ steps, unfolding, setUnfolding, isBrief }} />
       {unlisted > 0 && (
         <div className={styles["earlier"]}>
-          Counted, but not listed: {groupedCount(unlisted)} from the middle of the session
+          Rows not shown from the middle of the session: {groupedCount(unlisted)}
         </div>
       )}
       <div aria-live="polite">

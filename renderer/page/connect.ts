@@ -26,7 +26,7 @@ async function unpack<Value>(block: HTMLScriptElement | undefined): Promise<Valu
   try {
     return JSON.parse(await lightconeUnpack(block!)) as Value;
   } catch {
-    throw new LabError("bad_session_file", "A part of this page is damaged: export the session again.");
+    throw new LabError("bad_session_file", "A part of this page is damaged: export the recording again.");
   }
 }
 

@@ -42,7 +42,7 @@ function SegmentView({ segment, layout }: { readonly segment: Segment; readonly 
         {/* The head stops short of the dot at the end of the line. */}
         {kind === "arrow" && <path d={`M${endsAtDot ? -7 : -1} 0l-7 -3v6z`} />}
         {runsOn && <path d="M0 -5h12v-4l11 9l-11 9v-4h-12z" stroke="none" />}
-        {(kind === "lost message" || kind === "lost answer") && <path d="M-4 -4l8 8M4 -4l-8 8" />}
+        {(kind === "lost message" || kind === "lost response") && <path d="M-4 -4l8 8M4 -4l-8 8" />}
       </marker>
       {viaX === undefined ? (
         <line x1={x(fromX)} y2={isLevel ? 0 : "100%"} {...head} />

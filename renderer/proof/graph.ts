@@ -12,7 +12,7 @@ export interface Segment {
   readonly toX: number;
   /** The lane whose colour it has. Null is grey. */
   readonly lane: string | null;
-  readonly kind: "arrow" | "lost message" | "lost answer" | "transaction";
+  readonly kind: "arrow" | "lost message" | "lost response" | "transaction";
   /** It runs down here, between two lanes, because a straight line would touch a dot or lie on a lane. */
   readonly viaX?: number;
   readonly endsAtDot?: boolean;
@@ -84,6 +84,6 @@ function arrowsOf(shown: readonly Placed[], lanes: readonly string[], dots: Grap
     const arriving = isBent ? { ...whole, viaX: toX + (fromX < toX ? -0.5 : 0.5) + track } : whole;
     if (arrow.lost === undefined) return [arriving];
     if (arrow.lost === "message") return [{ ...whole, kind: "lost message", toX: toX - gap }];
-    return [arriving, { ...whole, kind: "lost answer", fromRow: end.row, fromX: toX, toX: fromX + gap }];
+    return [arriving, { ...whole, kind: "lost response", fromRow: end.row, fromX: toX, toX: fromX + gap }];
   });
 }

@@ -105,7 +105,7 @@ function Head({ layout }: { readonly layout: Layout }) {
       {!isNarrow && (
         <div className={styles["cells"]}>
           <span style={{ gridColumn: "span 2" }} />
-          {hasAnswers && <small>answer</small>}
+          {hasAnswers && <small>response</small>}
           {stateColumns.map((lane) => (
             <small key={lane}>{lane ?? "the node"} is now</small>
           ))}

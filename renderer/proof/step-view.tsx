@@ -138,7 +138,7 @@ function Text({ row: { step }, layout, transaction }: StepProps) {
 function Answer({ step: { answer, verdict } }: { readonly step: Step }) {
   return (
     <div className={styles["answer"]}>
-      {[answer, verdict === "last right" && "the last right answer"].filter(Boolean).join(", ")}
+      {[answer, verdict === "last right" && "the last correct response"].filter(Boolean).join(", ")}
     </div>
   );
 }

@@ -193,7 +193,7 @@ function Bars({ ref, place, setPlace, shown, whole, onMove, onShow }: BarsProps)
       />
       <output className={styles["selected"]}>
         {selected === undefined
-          ? `Point at a bar to read it.${proof.length > 0 ? " Those of the proof have a frame." : ""}`
+          ? `Point at a bar to read it.${proof.length > 0 ? " The bars of the proof are outlined." : ""}`
           : describe(selected, course)}
       </output>
       {leftOut > 0 && (

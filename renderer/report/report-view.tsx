@@ -69,7 +69,10 @@ export function ReportView({ page }: { readonly page: ReportPage }) {
       {again.keep !== undefined && (
         <Section title="To keep it as a test">
           <pre className={styles["command"]}>{again.keep}</pre>
-          <p>It writes a scenario to commit. Run it in the folder in which the hunt was started.</p>
+          <p>
+            This command saves the failure as a regression test. Run it in the folder in which the hunt was
+            started.
+          </p>
         </Section>
       )}
     </article>

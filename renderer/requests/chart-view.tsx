@@ -34,14 +34,14 @@ export function ChartView() {
     return (
       <EmptyState
         icon={ChartScatter}
-        title="The chart would show steps that are still to come"
+        title="The chart is hidden because it would reveal later steps"
         action={show}
       />
     );
   }
   if (error !== undefined)
     return <EmptyState title="The requests could not be read. Trying again…">{error}</EmptyState>;
-  if (chart === undefined) return <EmptyState icon={ChartScatter} title="The requests are being counted…" />;
+  if (chart === undefined) return <EmptyState icon={ChartScatter} title="Counting the requests…" />;
   if (chart === null || chart.sums.requests === 0) return <NoRequests />;
   const notes = chart.witnesses.flatMap((witness) => caveats[witness]);
   return (

@@ -25,7 +25,7 @@ export function describeRequest(charted: Charted, request: ChartRequest): string
   const { node, at, endedAt, isOk, isUnknown = false } = request;
   const failure = isUnknown ? "outcome unknown" : "failed";
   const outcome =
-    endedAt === null ? "no answer" : `${isOk ? "ok" : failure} after ${duration(waitMsOf(request))}`;
+    endedAt === null ? "no response" : `${isOk ? "ok" : failure} after ${duration(waitMsOf(request))}`;
   return `Request at ${elapsed(at - charted.sums.origin, 1)} to ${node}: ${outcome}.${during(charted, at)}`;
 }
 

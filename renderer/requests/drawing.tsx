@@ -67,7 +67,7 @@ export const Drawing = memo(function Drawing({ layout, sums, lanes = layout.node
           {shareCaption}
         </text>
         <text x={right} y={strips.bottom + em * 1.1}>
-          time to the answer
+          latency
         </text>
         {layout.waitTicks.map(({ px, text }) => (
           <g key={text} transform={`translate(0 ${px})`}>

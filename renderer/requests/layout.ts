@@ -50,7 +50,7 @@ export interface Layout {
 
 type WidthOf = (text: string) => number;
 
-export const shareCaption = "share that failed";
+export const shareCaption = "failure rate";
 const labelRowsMax = 4;
 const clamped = (value: number, least: number, most: number): number =>
   Math.max(least, Math.min(most, value));
@@ -117,7 +117,7 @@ function waitAxisOf(
     if ((waitTicks.at(-1)?.px ?? Infinity) - y(ms) >= em)
       waitTicks.push({ px: y(ms), text: ms === low && waits[0]! < low ? `≤ ${text}` : text });
   }
-  if (hasEndless) waitTicks.push({ px: top, text: "no answer" });
+  if (hasEndless) waitTicks.push({ px: top, text: "no response" });
   return {
     waitTicks,
     yOf: (request) => (request.endedAt === null ? top : y(Math.max(low, waitMsOf(request)))),

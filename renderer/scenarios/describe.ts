@@ -59,7 +59,7 @@ export function seedProblem(text: string): string | null {
 export function rangeProblem(from: string, to: string): string | null {
   const problem = seedProblem(from) ?? seedProblem(to);
   if (problem !== null) return problem;
-  return Number(from) > Number(to) ? "The first seed is above the last: exchange them." : null;
+  return Number(from) > Number(to) ? "The first seed is greater than the last: swap them." : null;
 }
 
 /** "1 240 of 10 000 seeds, 310 seeds/s, about 28 s left". */

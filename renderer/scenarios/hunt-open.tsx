@@ -29,7 +29,7 @@ export function HuntOpen({ hunt }: { readonly hunt: HuntState | null }) {
         hint={
           isRunning
             ? "Cancel the running hunt to open another."
-            : "A merged hunt, or the folder with its shards."
+            : "The output folder of a hunt whose shards were merged, or a folder that contains the shards."
         }
         error={error}
         value={path}
@@ -41,7 +41,7 @@ export function HuntOpen({ hunt }: { readonly hunt: HuntState | null }) {
         </Button>
       </div>
       {!isRunning && kept.length > 0 && (
-        <ul className={styles["failures"]} aria-label="Kept hunts">
+        <ul className={styles["failures"]} aria-label="Saved hunts">
           {kept.map((each) => (
             <li key={each.path}>
               <button type="button" className={styles["failure"]} onClick={() => void open(each.path)}>

@@ -17,7 +17,7 @@ export function HuntPanel() {
   const hunt = useLab((state) => state.lab?.studio.hunt ?? null);
   useEffect(watchScenarios, []);
   useBegin("hunts");
-  if (scenarios === null) return <EmptyState icon={Crosshair} title="The scenarios are being read…" />;
+  if (scenarios === null) return <EmptyState icon={Crosshair} title="Loading the scenarios…" />;
   const usable = scenarios.filter(({ error, isOnlyReal }) => error === null && isOnlyReal === undefined);
   if (usable.length === 0) {
     return (
@@ -36,9 +36,9 @@ export function HuntPanel() {
         <ScrollPart className={styles["part"]} label="Progress of the hunt">
           <h3 className={styles["title"]}>A hunt plays one scenario under many seeds</h3>
           <p className={styles["text"]}>
-            Every seed is another order of messages, another storm, another slow disk. Most runs hold; the one
-            that does not is found here, made as small as it can be, and opened at the event that proves it.
-            Scenarios with a storm are the ones worth hunting.
+            Each seed gives a different message order and different faults. A hunt finds the runs that violate
+            an expectation, minimises them, and opens each at the event that proves the violation. It works
+            best on scenarios with a storm.
           </p>
           <OwnFiles />
         </ScrollPart>

@@ -18,7 +18,7 @@ export function OwnFiles() {
   return (
     <div className={styles["teach"]}>
       <p>
-        Your own are YAML files in <code>{folder ?? "the folder scenarios of the data directory"}</code>. From
+        Your own are YAML files in <code>{folder ?? "the scenarios folder of the data directory"}</code>. From
         a terminal, the same files:
       </p>
       <ul>

@@ -103,8 +103,8 @@ function StartForm({ scenario }: { readonly scenario: ScenarioInfo }) {
           inputMode="numeric"
           title={
             isOnlyReal
-              ? "The load and the faults follow from it"
-              : "Everything random in a run follows from it: message delays, faults, which node is asked"
+              ? "The load and the faults are determined by the seed"
+              : "The seed determines everything random in a run: message delays, faults, and the node that gets each request"
           }
           value={seed}
           aria-invalid={problem !== null}

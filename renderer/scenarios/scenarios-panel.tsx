@@ -15,7 +15,7 @@ export function ScenariosPanel() {
   const chosenId = useStudio((state) => state.chosen);
   const run = useLab((state) => state.lab?.studio.run ?? null);
   useBegin("lessons");
-  if (scenarios === null) return <EmptyState icon={Clapperboard} title="The scenarios are being read…" />;
+  if (scenarios === null) return <EmptyState icon={Clapperboard} title="Loading the scenarios…" />;
   const chosen = scenarios.find(({ id }) => id === chosenId) ?? scenarios[0] ?? null;
   if (chosen === null) {
     return (

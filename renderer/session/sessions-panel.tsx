@@ -124,8 +124,8 @@ export function SessionsPanel() {
         <table className={styles["table"]}>
           <thead>
             <tr>
-              <th scope="col">Session</th>
-              <th scope="col">Begun</th>
+              <th scope="col">Recording</th>
+              <th scope="col">Started</th>
               <th scope="col" className={styles["number"]}>
                 Events
               </th>
@@ -140,7 +140,7 @@ export function SessionsPanel() {
                 </>
               )}
               <th scope="col">
-                <Aloud>What can be done</Aloud>
+                <Aloud>Actions</Aloud>
               </th>
             </tr>
           </thead>
@@ -159,8 +159,8 @@ export function SessionsPanel() {
       )}
       {sessions !== null && kept.length === 0 && (
         <EmptyState title="Recordings you keep appear here.">
-          Keep the one that runs now, or import a file. Opened, it can be played, stepped and searched like
-          the running cluster, as often as you like.
+          Keep the current recording, or import a file. You can replay a recording, step through it and search
+          it.
         </EmptyState>
       )}
     </div>

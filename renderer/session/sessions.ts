@@ -78,6 +78,6 @@ function fateOfCluster(session: SessionInfo): string {
   if (cluster === undefined || cluster.isRunning) return "";
   const isLast = !cluster.sessions.some((id) => id !== session.id && sessions?.some((one) => one.id === id));
   return isLast
-    ? `The data of its cluster goes with it (${bytesText(cluster.bytes)}): it cannot be resumed any more. `
-    : "The data of its cluster stays, for there is another recording of it. ";
+    ? `The data of its cluster is deleted too (${bytesText(cluster.bytes)}): it cannot be resumed any more. `
+    : "The data of its cluster stays, because there is another recording of it. ";
 }

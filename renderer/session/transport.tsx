@@ -129,7 +129,7 @@ function Moment() {
   });
   const present = useLab(isSimulated) ? "simulated" : "live";
   const trouble = useLab(({ connected, isLabFrozen }) =>
-    connected === "lost" || connected === "refused" ? "offline" : isLabFrozen ? "no answer" : null,
+    connected === "lost" || connected === "refused" ? "offline" : isLabFrozen ? "no response" : null,
   );
   return (
     <output className={styles["time"]} aria-live="off" data-live={text === null && trouble === null}>

@@ -47,7 +47,7 @@ export function NoteDialog() {
         label={
           event === undefined ? `At ${elapsed(note.at - eventLog.first, 1)}` : sentenceOf(event, eventLog)
         }
-        hint="The note is saved in the session. Without text, it is a bookmark. Shift+Enter begins a new line."
+        hint="The note is saved in the recording. Without text, it is a bookmark. Shift+Enter begins a new line."
       >
         {(control) => (
           <TextArea

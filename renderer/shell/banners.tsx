@@ -17,8 +17,8 @@ function NoAnswer({ hasPicture }: { readonly hasPicture: boolean }) {
     <div className={styles["lost"]} role="alert">
       <Unplug aria-hidden />
       <span>
-        <b>Waiting for the lab.</b> This window keeps asking, and goes on by itself. If you stopped the lab
-        with Ctrl+Z, type “fg” in its terminal. If it has ended, start it again.
+        <b>Waiting for the lab.</b> This window keeps retrying, and will continue automatically. If you
+        stopped the lab with Ctrl+Z, type “fg” in its terminal. If it has ended, start it again.
       </span>
     </div>
   );
@@ -44,8 +44,8 @@ export function Banners() {
         <div className={styles["lost"]} role="alert">
           <Unplug aria-hidden />
           <span>
-            <b>The connection to the lab was lost.</b> Trying to reach it again; what you see is from before.
-            If the lab was ended, start it again.
+            <b>The connection to the lab was lost.</b> Trying to reach it again; what you see may be out of
+            date. If the lab was ended, start it again.
           </span>
         </div>
       )}
@@ -67,7 +67,7 @@ export function Banners() {
       {mode.kind === "recorded" && loading !== null && loading.last > 0 && (
         <progress
           className={styles["loading"]}
-          aria-label="Reading the session"
+          aria-label="Reading the recording"
           value={loading.loaded}
           max={loading.last}
         />

@@ -20,7 +20,7 @@ async function readAuthority(file: File | undefined): Promise<Authority> {
   if (file === undefined) return noAuthority;
   const refused = (what: string) => ({
     pem: null,
-    problem: `${file.name} ${what}. Choose the certificate of the authority in PEM format, such as ca.crt.`,
+    problem: `${file.name} ${what}. Choose the CA certificate in PEM format, such as ca.crt.`,
   });
   if (file.size > caBytesMax) return refused("is too large for a certificate");
   const pem = await file.text().catch(() => null);
@@ -35,8 +35,8 @@ function describePresent(): string {
   const { lab } = labStore.getState();
   if (lab === null || lacksCluster({ lab })) return "";
   return lab.joined === undefined
-    ? "When a node answers, the lab’s own cluster ends. It can be resumed under Recordings."
-    : "When a node answers, the lab stops watching the present cluster.";
+    ? "When a node responds, the lab’s own cluster ends. It can be resumed under Recordings."
+    : "When a node responds, the lab stops watching the present cluster.";
 }
 
 /** The lab's advice names the flags of the command line, for which the dialog has fields. */
@@ -111,7 +111,7 @@ export function JoinCluster() {
       />
       <Field
         label="CA file"
-        hint="Only for nodes with TLS: the certificate of the authority that signed theirs."
+        hint="Only for nodes with TLS: the certificate of the CA that signed their certificates."
         error={authority.problem}
       >
         {(control) => (

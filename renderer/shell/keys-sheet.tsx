@@ -14,7 +14,7 @@ const pointer = [
   ["Drag a name", "Move a lane"],
   ["Wheel over names", "Scroll the lanes"],
   ["Double-click", "Go to the cause of an event"],
-  ["Drag across links", "Cut links, on the cluster map"],
+  ["Drag across links", "Block links, on the cluster map"],
   ["Right click", "Show all actions"],
 ] as const;
 
@@ -23,7 +23,7 @@ export function KeysSheet() {
   const [state] = useState(() => labStore.getState());
   const commands = allCommands().filter((command) => command.keys !== undefined && isPresent(command, state));
   return (
-    <Dialog title="All keys" size="large" onClose={() => state.openOverlay(null)}>
+    <Dialog title="Keyboard shortcuts" size="large" onClose={() => state.openOverlay(null)}>
       <div className={styles["columns"]}>
         {inGroups(commands, ({ group }) => group).map(([group, inGroup]) => (
           <section key={group} className={styles["group"]}>
@@ -56,9 +56,9 @@ export function KeysSheet() {
         <section className={styles["group"]}>
           <h3>Other keyboards</h3>
           <p>
-            W, A, S, D and the digits also work at their places on a US keyboard (Z, Q, S, D on AZERTY),
+            W, A, S, D and the digits also work at their positions on a US keyboard (Z, Q, S, D on AZERTY),
             unless that key has a command of its own. In Cyrillic and other scripts, all letters work by
-            place.
+            position.
           </p>
         </section>
       </div>

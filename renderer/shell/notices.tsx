@@ -17,10 +17,10 @@ export function Notices() {
       {isLabFrozen && (
         <span
           className={styles["notice"]}
-          title="Its process is paused or very busy. What you see is from before."
+          title="Its process is paused or very busy. What you see may be out of date."
         >
           <Unplug aria-hidden />
-          The lab does not answer
+          The lab is not responding
         </span>
       )}
       {!isLabFrozen && conflicts.size > 0 && (

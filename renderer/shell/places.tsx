@@ -49,7 +49,7 @@ const pages: Partial<Record<PlaceName, { readonly about: string; readonly conten
     ),
   },
   hunts: {
-    about: "Search many seeds of one scenario for a run that breaks a promise.",
+    about: "Search many seeds of one scenario for a run that violates an expectation.",
     content: <HuntPanel />,
   },
 };

@@ -27,7 +27,7 @@ export function RecordingBar() {
   const session = useLab(({ mode }) => (mode.kind === "recorded" ? mode.session : null));
   const isPage = useLab((state) => state.isPage);
   const isSite = useLab((state) => state.isSite);
-  const recorded = useLab(isSimulated) ? "Recorded simulation" : "Recorded session";
+  const recorded = useLab(isSimulated) ? "Recorded simulation" : "Saved recording";
   const backToLive = useLab((state) => state.backToLive);
   const isWithoutCluster = useLab(lacksCluster);
   const isCompared = useComparing(({ shown }) => shown !== null);
@@ -95,7 +95,7 @@ function SessionNote({ note }: { readonly note: string }) {
     </button>
   );
   return (
-    <Popover label="Notes about this session" button={button} isOpen={isOpen} onOpenChange={setOpen}>
+    <Popover label="Notes about this recording" button={button} isOpen={isOpen} onOpenChange={setOpen}>
       <ul className={styles["notes"]}>
         {notes.map((each) => (
           <li key={each}>{each}</li>

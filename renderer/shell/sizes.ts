@@ -41,7 +41,7 @@ const below = (state: LabStore): Border => (state.view === null && isImported(st
 
 export const sizeCommands: readonly WindowCommand[] = [
   moving("size.timeline.more", "Make the timeline taller", below, -stepPercent),
-  moving("size.timeline.less", "Make the timeline lower", below, stepPercent),
+  moving("size.timeline.less", "Make the timeline shorter", below, stepPercent),
   moving("size.inspector.more", "Make the inspector wider", () => "inspector", stepPercent),
   moving("size.inspector.less", "Make the inspector narrower", () => "inspector", -stepPercent),
 ];

@@ -12,7 +12,7 @@ import { bytesText, dateText, plural } from "../base/format.ts";
 
 const dayMs = 86_400_000;
 const ages = {
-  any: { label: "Whatever their age", ms: 0 },
+  any: { label: "Any age", ms: 0 },
   day: { label: "Older than a day", ms: dayMs },
   week: { label: "Older than a week", ms: 7 * dayMs },
   month: { label: "Older than a month", ms: 30 * dayMs },
@@ -62,7 +62,7 @@ export function Tidy() {
         <Toggle label="Delete recordings of that age too" checked={recordings} onChange={setRecordings} />
         {isEmpty ? (
           <p className={styles["hint"]}>
-            There is nothing of that age to delete. The cluster that runs stays.
+            There is nothing of that age to delete. The running cluster is never deleted.
           </p>
         ) : (
           <ul className={styles["things"]} aria-label="To be deleted">

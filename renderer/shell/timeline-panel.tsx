@@ -75,7 +75,7 @@ function Tools() {
         <Button
           variant="quiet"
           icon={FilterX}
-          title="Only what is about this key is drawn. Click to draw all."
+          title="Only the events of this key are drawn. Click to draw all."
           onClick={() => usePointed.setState({ only: null })}
         >
           Only {only}

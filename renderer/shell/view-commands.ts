@@ -123,11 +123,11 @@ export const viewCommands: readonly WindowCommand[] = [
   },
   {
     id: "keys",
-    title: "All keys",
+    title: "Keyboard shortcuts",
     group: "Help",
     keys: ["?"],
     slides: "too",
-    keywords: "shortcuts help",
+    keywords: "all keys help",
     run: (state) => state.openOverlay("keys"),
   },
   {

@@ -76,7 +76,7 @@ export const views: readonly View[] = [
   {
     id: "chart",
     title: "Requests",
-    named: "the chart of requests",
+    named: "the request chart",
     keywords: "latency failures availability",
     needs: ["cluster"],
     Content: ChartView,

@@ -77,7 +77,7 @@ class Address {
     const link = linkIn(location.hash, scenarios);
     if (link === null) {
       const text =
-        "This link names nothing that the site has. Perhaps it was cut short: ask for the whole link.";
+        "This link matches nothing on this site. Perhaps it was cut short: ask for the whole link.";
       showToast({ level: "error", text });
       return home;
     }

@@ -73,7 +73,7 @@ export class Recording implements MemorySession {
     if (after >= this.#forgotten) return this.page(after, limit);
     throw new LabError(
       "refused",
-      "The beginning of this long recording is gone: the page keeps only its newest events. A new cluster begins a whole one.",
+      "The beginning of this long recording is gone: the page keeps only its newest events. Start a new cluster for a complete recording.",
     );
   }
 

@@ -4,7 +4,7 @@ import styles from "./notation.module.css";
 const forms = [
   ["P: a", "an event a on the lane P"],
   ["P -> Q: m1", "a message"],
-  ["P -> Q: m2 ...", "it stays under way"],
+  ["P -> Q: m2 ...", "it stays in flight"],
   ["... m2", "and arrives here"],
   ["P -x Q: m3", "a lost message"],
   ["P -> Q, R: m4", "a broadcast"],
@@ -12,7 +12,7 @@ const forms = [
   ["Q receives p1 as q2", "and its receive"],
   ["Q crashes", "its lane has a gap"],
   ["Q restarts", "until this line"],
-  ["cut: a, send m1", "a cut behind these events"],
+  ["cut: a, send m1", "a cut after these events"],
   ["title: Gossip", "the headline"],
   ["caption: P asks", "a headline for one step"],
   ["ask: Is a before b?", "a question for the class"],

@@ -68,7 +68,7 @@ export function setSketchText(given: string, file: string | null = null): void {
   if (before.text.trim() === "") return;
   showToast({
     level: "info",
-    text: "The sketch that was open is kept. The menu Open lists it.",
+    text: "The sketch that was open is kept. The Open menu lists it.",
     action: { label: "Go back to it", run: () => setSketchText(before.text, before.file) },
   });
 }

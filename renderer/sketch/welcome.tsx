@@ -10,7 +10,7 @@ export function Welcome({ title }: { readonly title: string | null }) {
       <div>
         <h2>{title ?? "Sketch a space-time diagram"}</h2>
         <p>
-          Type one event or message in each line, or paste a sequence diagram of Mermaid. Its picture and its
+          Type one event or message in each line, or paste a Mermaid sequence diagram. Its picture and its
           clocks appear here.
         </p>
         <div className={styles["row"]}>

@@ -25,10 +25,13 @@ export const firstChoice = (record: RecordView): BreakChoice => ({
 export const breakLabels: Record<BreakKind, { readonly label: string; readonly text: string }> = {
   "flip-bit": { label: "Flip a bit", text: "One bit of the record is flipped, as on a worn disk." },
   zero: { label: "Zero it", text: "All its bytes become zero, as a sector that was never written." },
-  truncate: { label: "Truncate the file here", text: "It and everything behind it in this file is gone." },
+  truncate: {
+    label: "Truncate the file here",
+    text: "The record and everything after it in this file are deleted.",
+  },
   swap: {
     label: "Swap it with another",
-    text: "Two stretches of the file change places: each is sound, and in the wrong place.",
+    text: "Two byte ranges of the file are swapped: each is intact, but at the wrong offset.",
   },
 };
 
@@ -70,7 +73,7 @@ export function questionOf(node: string, damage: FileDamage, runs: boolean) {
   if (damage.kind !== "truncate" || !runs) return null;
   return {
     title: `Truncate ${damage.file} of ${node}?`,
-    text: `${node} runs and goes on writing to this file. As soon as it has, what is cut off now cannot be put back; the other nodes keep their copies.`,
+    text: `${node} is running and still writes to this file. After its next write, the truncated records cannot be restored; the other nodes keep their replicas.`,
     confirm: "Truncate the file",
   };
 }

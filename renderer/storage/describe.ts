@@ -22,33 +22,39 @@ export const recoveryLabels: Record<RecoveryMode, Option> = {
   strict: { label: "Strict", text: "It refuses to start and says where the damage is." },
   truncate: {
     label: "Truncate",
-    text: "It goes on with everything before the first damage; the rest is set aside.",
+    text: "It starts with the records before the first damage; the rest is set aside.",
   },
-  salvage: { label: "Salvage", text: "It goes on with everything that is sound and reports each gap." },
+  salvage: { label: "Salvage", text: "It starts with all intact records and reports each gap." },
 };
 
 export const logLabels: Record<LogKind, Option> = {
   sqlite: { label: "SQLite", text: "A table of the node’s database, in one commit with everything else." },
-  file: { label: "Files", text: "Segment files of its own, to look at and to break byte by byte." },
+  file: { label: "Files", text: "Separate segment files, which you can inspect and corrupt byte by byte." },
   memory: { label: "Memory", text: "Kept in memory only: a restart loses it." },
 };
 
 export const snapshotLabels: Record<SnapshotKind, Option> = {
   sqlite: { label: "SQLite", text: "In the node’s database." },
-  file: { label: "Files", text: "A file for each, written beside and renamed." },
+  file: { label: "Files", text: "One file per snapshot, written to a temporary file and renamed." },
   memory: { label: "Memory", text: "Kept in memory only: a restart replays the whole log." },
 };
 
 export const clockLabels: Record<"sqlite" | "file" | "memory", Option> = {
   sqlite: { label: "SQLite", text: "In the node’s database." },
   file: { label: "File", text: "A small JSON file, replaced whole." },
-  memory: { label: "Memory", text: "Kept in memory only: after a restart its stamps repeat." },
+  memory: { label: "Memory", text: "Kept in memory only: after a restart its timestamps repeat." },
 };
 
 export const syncLabels: Record<SyncPolicy, Option> = {
-  commit: { label: "Each commit", text: "Flushed before anything of it leaves the node." },
-  group: { label: "In groups", text: "Flushed before anything leaves; several share a flush." },
-  off: { label: "When the system likes", text: "A power cut takes acknowledged writes with it." },
+  commit: {
+    label: "Each commit",
+    text: "Each commit is flushed before the node sends anything that depends on it.",
+  },
+  group: {
+    label: "In groups",
+    text: "Group commit: several commits share one flush before the node sends anything that depends on them.",
+  },
+  off: { label: "Left to the OS", text: "A power cut can lose acknowledged writes." },
 };
 
 /** The last position that survives a power cut. A snapshot is always flushed, even where the log is not. */
@@ -128,14 +134,14 @@ export const typeLabels: Readonly<Record<string, string>> = {
  * In a file, a damaged record does not tell its transaction, so it is named by the undamaged one before it.
  */
 export function describePlace(view: NodeStorage, { position, ordinal, type }: RecordView): string {
-  if (type === "damaged" && !isTable(view)) return `behind ${position}`;
+  if (type === "damaged" && !isTable(view)) return `after ${position}`;
   return ordinal === 0 ? `${position}` : `${position}, part ${ordinal + 1}`;
 }
 
 /** Whether a record is damaged or flushed, for screen readers. */
 export function describeState(view: NodeStorage, record: RecordView): string {
   const durable = isDurable(view, record);
-  return record.problem ?? (durable === null ? "perhaps durable" : durable ? "durable" : "only written");
+  return record.problem ?? (durable === null ? "perhaps durable" : durable ? "durable" : "not flushed");
 }
 
 export function clockText(clock: Readonly<Record<string, number>>): string {
@@ -145,7 +151,7 @@ export function clockText(clock: Readonly<Record<string, number>>): string {
 
 /** What a person can do when a start was refused. */
 export const refusalHelp =
-  "Start it again. If its files are damaged, choose another mode, put an old copy of its directory back, or wipe its disk: the other nodes keep their copies.";
+  "Start it again. If its files are damaged, choose another mode, restore a backup of its data directory, or wipe its disk: the other nodes keep their replicas.";
 
 /** An id for a record that is unique in its log. */
 export const idOf = ({ file, offset, ordinal }: Pick<RecordView, "file" | "offset" | "ordinal">) =>
@@ -161,7 +167,7 @@ export function describeKinds({ kinds }: NodeStorage): string {
   const flush = {
     commit: "flushed at each commit",
     group: "flushed in groups",
-    off: "flushed when the system likes",
+    off: "flushing left to the OS",
   }[kinds.sync];
   return `Log in ${placeOfKind(kinds.log)}, snapshots in ${placeOfKind(kinds.snapshots)}, clock in ${placeOfKind(kinds.clocks)}; ${flush}.`;
 }

@@ -69,7 +69,7 @@ export function DiskDialog() {
       {form.kind === "fail" && <FailFields form={form} set={set} />}
       {form.kind === "slow" && (
         <InputField
-          label="Longer by, ms"
+          label="Added latency, ms"
           hint={hasFiles ? "Each write and each flush." : "Each flush."}
           inputMode="numeric"
           value={form.ms}

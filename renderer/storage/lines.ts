@@ -95,7 +95,7 @@ function rulesOf(view: NodeStorage, records: readonly RecordView[], restarts: Re
     ...all.map(({ position, text, start }) => ruleAt(position, "restart", text, restartLineId(start))),
     all.some(({ position }) => position === lastStart)
       ? []
-      : ruleAt(lastStart, "start", "the last start went on from here"),
+      : ruleAt(lastStart, "start", "the last start continued from here"),
     ruleAt(flushedTo(view), "flushed", "flushed up to here"),
   ].flat();
 }

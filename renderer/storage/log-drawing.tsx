@@ -65,7 +65,7 @@ function Lines(props: DrawingProps & { readonly width: number; readonly em: numb
         tabIndex={-1}
         className={styles["surface"]}
         style={{ top, height: strip * em }}
-        aria-label="Show the records at a place of the log"
+        aria-label="Show the records at a position in the log"
         onClick={(event) => {
           const place = placeAt(view, layout, pointedAt(event));
           if (place !== null) onPlace(place.file, place.offset);
@@ -297,7 +297,7 @@ function Patterns() {
 
 const signs = [
   ["hard", "durable"],
-  ["soft", "only written"],
+  ["soft", "not flushed"],
   ["broken", "broken"],
 ] as const;
 

@@ -119,7 +119,7 @@ function Contents({
           {side === "data" && <StoredClock view={view} chosen={chosen} />}
           {side === "record" && chosen === null && (
             <EmptyState title="Choose a record">
-              Its fields appear here. Break it, restart the node, and watch what its start does about it.
+              Its fields appear here. Break it, restart the node, and watch how it recovers.
             </EmptyState>
           )}
           {side === "record" && chosen !== null && (

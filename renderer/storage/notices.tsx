@@ -52,7 +52,7 @@ export function Notices(props: {
         <div className={styles["notice"]}>
           <span>
             {node.pid === null
-              ? "It is broken. Start the node and watch what its start does about it."
+              ? "It is broken. Start the node and watch how it recovers."
               : `It is broken, and ${node.id} has not noticed: it reads its log when it starts.`}
           </span>
           <UndoButton node={node} onUndone={props.onUndone} />

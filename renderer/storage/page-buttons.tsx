@@ -43,7 +43,7 @@ export function PageButtons({
       />
       <IconButton
         icon={ChevronLast}
-        label="Newest records, and those that come"
+        label="Follow the newest records"
         pressed={shown.follows}
         onClick={() => void pager.toEnd()}
       />

@@ -31,7 +31,11 @@ export function RecordDetails(props: Props) {
       {record.problem !== null && <p className={styles["problem"]}>{problemOf(view, record)}</p>}
       <dl className={inspector["facts"]}>
         <Fact name="Durable">
-          {durable === null ? "only the running node could tell" : durable ? "yes" : "not yet: only written"}
+          {durable === null
+            ? "only the running node could tell"
+            : durable
+              ? "yes"
+              : "not yet: written, but not flushed"}
         </Fact>
         <Fact name="Checksum">{record.problem === null ? "matches" : "does not match, or is missing"}</Fact>
         <Fact name="Type">
@@ -54,7 +58,7 @@ export function RecordDetails(props: Props) {
           </Fact>
         )}
         {record.at > 0 && <Circumstances record={record} />}
-        <Fact name="Place">
+        <Fact name="Location">
           {isTable(view) ? `row of ${record.file}` : `${record.file}, byte ${record.offset}`},{" "}
           {bytesText(record.bytes)}
         </Fact>

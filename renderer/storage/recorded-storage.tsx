@@ -39,7 +39,7 @@ export function RecordedStorage() {
       <div className={styles["bar"]}>
         <NodeDiscs nodes={nodes} node={node} onChoose={choose} />
         <span className={styles["source"]}>
-          The files were not recorded, so the log itself cannot be shown. What was said of them:
+          The files were not recorded, so the log itself cannot be shown. These disk events were recorded:
         </span>
       </div>
       {faults.length > 0 && <p className={styles["notice"]}>In force at this moment: {faults.join("; ")}.</p>}

@@ -66,7 +66,7 @@ export function restartsIn(eventLog: EventLog, view: NodeStorage, selected?: num
       before === "wipe"
         ? "disk wiped"
         : before === "old-disk"
-          ? "old disk put back"
+          ? "backup restored"
           : `${endLabel(eventLog, down)} here`;
     const replayed = first === undefined || last === undefined ? null : { first, last };
     all.unshift({ start: start.id, position, text: `${how}, and restarted`, replayed });

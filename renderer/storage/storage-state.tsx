@@ -68,7 +68,7 @@ function Clock({ view }: { readonly view: NodeStorage }) {
   const { kind, file, value, problem } = view.clock;
   const where =
     kind === "memory"
-      ? "in memory only: after a restart its stamps repeat"
+      ? "in memory only: after a restart its timestamps repeat"
       : isCodeFile(kind)
         ? `in ${fileName(kind)}, with a copy in its database`
         : (file ?? "in its database");
@@ -86,10 +86,10 @@ function Clock({ view }: { readonly view: NodeStorage }) {
 function Copies({ view, onCopy, onPutBack }: ComponentProps<typeof StorageState>) {
   const refusal = useRefusal("disk.copy");
   return (
-    <Part title="Copies of its directory">
+    <Part title="Backups of its data directory">
       {view.copies.length === 0 && (
         <p className={styles["hint"]}>
-          No copies yet. Restoring an old one simulates a node that came back from a backup.
+          No backups yet. Restoring a backup returns the node to its earlier data.
         </p>
       )}
       <ul className={styles["plain"]}>
@@ -98,12 +98,12 @@ function Copies({ view, onCopy, onPutBack }: ComponentProps<typeof StorageState>
             <span>
               <b>{copy.label}</b>, {bytesText(copy.bytes)}, {dateText(copy.at)}
             </span>
-            <Button onClick={() => onPutBack(copy)}>Put back</Button>
+            <Button onClick={() => onPutBack(copy)}>Restore</Button>
           </li>
         ))}
       </ul>
       <Button problem={refusal} onClick={onCopy}>
-        Keep a copy now
+        Back up now
       </Button>
     </Part>
   );
@@ -114,7 +114,7 @@ function Quarantine({ view }: { readonly view: NodeStorage }) {
     <Part title="Set aside">
       {view.setAside.length === 0 && (
         <p className={styles["hint"]}>
-          Nothing yet. What a start cuts off or replaces is kept, and listed here.
+          Nothing yet. Data that recovery truncates or replaces is kept, and listed here.
         </p>
       )}
       <ul className={styles["plain"]}>

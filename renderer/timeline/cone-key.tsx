@@ -48,7 +48,7 @@ export function ConeKey() {
           <select
             value={causes}
             onChange={(event) => setCauses(event.target.value === "data" ? "data" : "everything")}
-            title="Gossip ties all nodes to each other within a second: with it as a cause hardly anything is concurrent."
+            title="Gossip connects all nodes within a second, so almost no events are concurrent if it counts as a cause."
           >
             <option value="data">data messages</option>
             <option value="everything">every message</option>

@@ -301,9 +301,9 @@ function Empty({ live, waitsFor }: { readonly live: boolean; readonly waitsFor: 
     <div className={styles["empty"]}>
       <h2>{waitsFor ?? title}</h2>
       <p>
-        Each node will have a line here, time running to the right. What it does stands on its line, and an
-        arrow runs from every message sent to where it arrived. Two events that no path of lines and arrows
-        connects are concurrent: neither could have known of the other.
+        Each node will have a line here, with time running to the right. Its events appear on that line, and
+        each message is an arrow from sender to receiver. Two events that no path of lines and arrows connects
+        are concurrent: neither could have known of the other.
       </p>
       {live && hasKeys && waitsFor === null && <p>Write a value, or start the load with Space.</p>}
       <Signs />

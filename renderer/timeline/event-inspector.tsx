@@ -100,7 +100,7 @@ export function EventDetails(props: EventInspectorProps) {
           </Fact>
         )}
         {!inLab && (
-          <Fact name="Place">
+          <Fact name="Sequence">
             number {groupedCount(event.seq)} of its node since{" "}
             {livesOf(eventLog, event) === 1 ? "its first start" : `start ${livesOf(eventLog, event)}`}
           </Fact>
@@ -223,7 +223,7 @@ function Clocks({ event, eventLog, causality }: EventInspectorProps) {
           </p>
           <p className={styles["quiet"]}>
             {mismatch === null
-              ? "recorded events in its true past; nodes may skip stamps, so the numbers need not be the same"
+              ? "recorded events in its true past; nodes may skip counter values, so the numbers need not be the same"
               : "recorded events in its true past"}
           </p>
         </>
@@ -270,7 +270,7 @@ function Message({ event, eventLog, onSelectEvent }: EventInspectorProps) {
         ))}
         {lost !== undefined && (
           <Fact name="Lost">
-            <Link onClick={() => onSelectEvent(lost.id)}>{time(lost) || "on its way"}</Link>: {reasonOf(lost)}
+            <Link onClick={() => onSelectEvent(lost.id)}>{time(lost) || "in flight"}</Link>: {reasonOf(lost)}
           </Fact>
         )}
         {receives.length === 0 && lost === undefined && (

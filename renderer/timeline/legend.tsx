@@ -11,7 +11,7 @@ const meanings: Readonly<Record<EventOperation, string>> = {
   put: "write",
   get: "read",
   delete: "delete",
-  internal: "nodes among themselves",
+  internal: "between nodes",
   membership: "membership, idle heartbeats",
   consensus: "consensus",
   lab: "what you did",
@@ -23,7 +23,7 @@ const useSeesInside = (): boolean => useLab(({ eventLog }) => readerOf(eventLog)
 export function Signs() {
   const [operations, seesInside] = [useOperations(), useSeesInside()];
   return (
-    <ul className={styles["legend"]} aria-label="Signs">
+    <ul className={styles["legend"]} aria-label="Symbols">
       {operations.map((op) => (
         <li key={op}>
           <Sign op={op} size="1em" /> {meanings[op]}
@@ -109,9 +109,9 @@ export function Legend({ followed }: { readonly followed: string | undefined }) 
             </>
           )}
           <dt>⋯ 0.5 s ⋯</dt>
-          <dd>nothing happened for so long, and it is drawn shorter than it was</dd>
+          <dd>an idle period of this length, drawn compressed</dd>
           <dt>×12</dt>
-          <dd>so many events lie in this place: zoom in with Ctrl and the wheel</dd>
+          <dd>this many events overlap here: zoom in with Ctrl and the wheel</dd>
           {isImport ? ofImport : seesInside ? <OfCluster /> : ofBytes}
         </dl>
       </div>

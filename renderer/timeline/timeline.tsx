@@ -37,7 +37,7 @@ const edits: Edits = {
 function waitsForOf({ connected, loading }: LabStore): string | null {
   if (connected === "connecting") return "Connecting to the lab…";
   if (connected !== "open") return "Not connected to the lab";
-  return loading === null ? null : "The session is being read…";
+  return loading === null ? null : "Loading the recording…";
 }
 
 /** Another level of detail shows the selection or the chosen span, or else the time that the level before it showed. */
@@ -164,7 +164,7 @@ function ReadingNotices() {
       {past !== null && <p className={styles["past"]}>Earlier events are being read: {past}</p>}
       {cancelPart !== null && (
         <button type="button" className={styles["coming"]} onClick={cancelPart}>
-          That part of the session is being read… Cancel
+          Loading that part of the recording… Cancel
         </button>
       )}
       {behind !== null && (

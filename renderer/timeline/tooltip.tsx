@@ -83,7 +83,7 @@ export function Tooltip({ ref, eventLog, causality, countedOf }: TooltipProps) {
         )}
       </dl>
       {mismatch !== null && <p className={styles["warning"]}>{mismatch.sentence}</p>}
-      {count > 1 && <p className={styles["hint"]}>{count} events lie here. Ctrl+wheel zooms in.</p>}
+      {count > 1 && <p className={styles["hint"]}>{count} events overlap here. Ctrl+wheel zooms in.</p>}
     </div>
   );
 }

@@ -73,14 +73,14 @@ export function EpisodePicker({ ids: given, slides, format, onChange }: Props) {
       )}
       <section aria-label="Preview">
         {pages.length === 0 ? (
-          <p>Tick at least one row.</p>
+          <p>Select at least one row.</p>
         ) : (
           <Preview {...{ pages, index, show }} noun={slides === undefined ? "Page" : "Slide"} />
         )}
         {eventLog.isPart && (
           <p>
-            The preview has only the loaded part of this long session. The export has all, so it may split a
-            group of failed requests by their causes, and draw another of them.
+            The preview has only the loaded part of this long recording. The export covers all of it, so it
+            may split a group of failed requests by their causes, and draw another of them.
           </p>
         )}
       </section>

@@ -41,7 +41,7 @@ const widths = [
   [diagramWidthsCm.usual, "a page"],
   [12, "a narrow page, such as LaTeX's article"],
   [8.5, "one of two columns"],
-  [25, "a slide, or a page on its side"],
+  [25, "a slide, or a landscape page"],
 ] as const;
 
 const closing = (start: () => Promise<unknown>) => () => {
@@ -174,7 +174,7 @@ export function ExportDialog(request: ExportRequest) {
         {choices.fields}
       </div>
       {takesEpisodes && offer.format === "html" && (
-        <p>The page keeps all events, and lists the ticked episodes above its outline.</p>
+        <p>The exported page contains all events. The episodes that you select are listed first.</p>
       )}
       {takesEpisodes && (
         <Suspense fallback={<div className={styles["picker"]} />}>
@@ -270,7 +270,7 @@ function useEventChoices(
     const viewer = /^https?:\/\//.test(address) ? URL.parse(address) : null;
     const hint =
       hasRecordedSlides() && (format === "html" || format === "session")
-        ? `Only the whole session with its ${hasHeartbeats ? "heartbeats" : "membership"} keeps the slides.`
+        ? `Only the whole recording with its ${hasHeartbeats ? "heartbeats" : "membership"} keeps the slides.`
         : "For other parts, select an event, search, or drag over the timeline with Shift.";
     const fields = (
       <>

@@ -63,7 +63,7 @@ export function showImported(sessions: readonly SessionInfo[]): void {
   if (sessions.length > 1)
     showToast({
       level: "info",
-      text: `${sessions.length} sessions were imported. This is the first.`,
+      text: `${sessions.length} recordings were imported. This is the first.`,
       action: { label: "Show all", run: () => openPlace("recordings") },
     });
 }

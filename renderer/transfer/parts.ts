@@ -49,6 +49,6 @@ export function partsOf(state: LabStore, rows?: readonly number[]): NamedPart[] 
   if (selection?.kind === "node")
     add(`The node ${laneName(eventLog, selection.node)}`, { node: selection.node });
   addSpan("The visible time", shownTimeline.current?.shownSpan());
-  add("The whole session", {});
+  add("The whole recording", {});
   return parts;
 }

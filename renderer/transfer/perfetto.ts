@@ -27,7 +27,7 @@ export async function openInPerfetto({ href, origin }: URL, part: SessionPart): 
       await saveInstead("It is too large for Perfetto in a browser. Choose a shorter time.");
     // The desktop shell opens the address in the system's browser, which this page cannot talk to.
     else if (viewer === null) await saveInstead(`Drop it on ${origin} in your browser.`);
-    else if (!(await answers(viewer, origin))) await saveInstead(`${origin} does not answer.`);
+    else if (!(await answers(viewer, origin))) await saveInstead(`${origin} does not respond.`);
     else
       viewer.postMessage(
         { perfetto: { buffer: await file.arrayBuffer(), title: name, fileName: name } },

@@ -81,7 +81,7 @@ function ImportDialog(request: ImportRequest) {
       />
       <InputField
         label="Delimiter of executions"
-        hint="Each execution becomes a session, named by the group trace."
+        hint="Each execution becomes a recording, named by the group trace."
 
         mono
         placeholder="^=== (?<trace>.*) ===$"

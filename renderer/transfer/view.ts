@@ -50,7 +50,7 @@ export function showView(view: PageView): void {
   const { at, node, key, marked, search = "", axis = 1, membership = false } = view;
   const event = eventLog.event(view.event ?? 0);
   if (view.event !== undefined && event === undefined)
-    showToast({ level: "warning", text: `This session has no event ${view.event}.` });
+    showToast({ level: "warning", text: `This recording has no event ${view.event}.` });
   let selection: Selection | null = null;
   if (event !== undefined) selection = { kind: "event", id: event.id };
   else if (node !== undefined) selection = { kind: "node", node };

@@ -79,11 +79,11 @@ function Introduction() {
   return (
     <div className={styles["introduction"]} data-introduction onClickCapture={ignoreSecondClick}>
       <p>
-        <b>Nothing waits. You are the network.</b> Write or read, and each message waits here until you
-        deliver or drop it.{" "}
+        <b>No messages are waiting. You are the network.</b> Write or read, and each message waits here until
+        you deliver or drop it.{" "}
         {isManual
-          ? "Start elections in the Raft logs. For time-outs and heartbeats, let time pass."
-          : "For time-outs, hints and elections, let time pass."}
+          ? "Start elections in the Raft logs. For timeouts and heartbeats, let time pass."
+          : "For timeouts, hints and elections, let time pass."}
       </p>
       <Button onClick={() => runCommand("data.write")}>Write a value…</Button>
     </div>

@@ -57,7 +57,7 @@ export const byHandCommands: readonly WindowCommand[] = [
     id: "waiting.pass",
     title: "Let time pass",
     keys: ["Shift+P"],
-    keywords: "by hand timers time-out election",
+    keywords: "by hand timers timeout time-out election",
     enabled: isIdle,
     refusal: choiceProblem,
     run: () => act([{ command: "hand.passTime", params: { ms: passMsUsual } }]),

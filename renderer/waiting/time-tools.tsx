@@ -26,9 +26,9 @@ function statusOf(state: LabStore): string {
   if (state.step !== null || state.mode.kind !== "live") return "";
   const busy = handOf(state)?.busy;
   if (busy != null) return busy === "passTime" ? "Time passes…" : "Delivering…";
-  if (state.cursor !== null) return "These wait now. The next choice follows the last step.";
+  if (state.cursor !== null) return "These messages are waiting now. The next choice follows the last step.";
   const { ms = 0, until } = detailOf(latestAct(state), "hand-passed");
-  return until === undefined ? "The nodes’ timers stand still." : `${duration(ms)} passed${endings[until]}`;
+  return until === undefined ? "The nodes’ timers are frozen." : `${duration(ms)} passed${endings[until]}`;
 }
 
 export function TimeStatus() {
@@ -87,7 +87,7 @@ export function TimeTools() {
       <CommandButton
         id="waiting.all"
         label="Deliver all"
-        about="Deliver the oldest message until none waits. One whose receiver is down or cut off is lost"
+        about="Deliver the oldest message until none is left. A message whose receiver is down or cut off is lost"
       />
       <CommandButton
         id="waiting.pass"

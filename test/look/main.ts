@@ -128,7 +128,7 @@ async function playSteps(looks: Looks, { id, name }: ScenarioInfo): Promise<void
   const title = page.getByText(name, { exact: true });
   await page.getByRole("list", { name: "Scenarios" }).getByRole("button").filter({ has: title }).click();
   await page.getByRole("button", { name: "Simulate" }).click();
-  await page.getByText("Recorded session").or(slideIn(page)).first().waitFor();
+  await page.getByText("Saved recording").or(slideIn(page)).first().waitFor();
   await page.evaluate("window.__lightcone.idle()");
   if ((await slideIn(page).count()) > 0) return keepSlides(looks, `scenario-${id}`);
   // A storm has no deck.

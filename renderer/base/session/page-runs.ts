@@ -54,7 +54,10 @@ const answers = sessionHandlers(() => held!);
 export function withPageRuns(lab: LabConnection): LabConnection {
   async function answer(name: CommandName, params: { readonly session: string }): Promise<unknown> {
     if (params.session !== held?.info.id)
-      throw new LabError("unknown_session", "This run is gone, because another has taken its place.");
+      throw new LabError(
+        "unknown_session",
+        "This run is no longer available, because a newer run replaced it.",
+      );
     const own = answers[name];
     if (own !== undefined) return own(params as never);
     return lab.call(name, { ...params, session: (await recordingOfRun(lab)).id });

@@ -14,7 +14,7 @@ export function CopyButton({ what, text }: { readonly what: string; readonly tex
       showToast({ level: "info", text: `Copied ${what}.` });
     } catch {
       if (place != null) window.getSelection()?.selectAllChildren(place);
-      showToast({ level: "info", text: `Selected ${what}: copy it by key.` });
+      showToast({ level: "info", text: `Selected ${what}: press Ctrl+C or ⌘C to copy it.` });
     }
   };
   return (

@@ -9,7 +9,7 @@ export function ImpactView({ table: { headline, columns, rows, notes } }: { read
         <caption>{headline}</caption>
         <thead>
           <tr>
-            <td aria-label="Figure" />
+            <td aria-label="Measurement" />
             {columns.map((name) => (
               <th key={name} scope="col">
                 {name}

@@ -6,5 +6,5 @@ export function NoCluster({ children }: { readonly children: ReactNode }): React
   const isLive = useLab(({ mode }) => mode.kind === "live");
   return isLive
     ? children
-    : "This recording describes no cluster at this moment. Logs of other programs never do.";
+    : "This recording has no cluster state at this moment. Logs imported from other programs never have one.";
 }

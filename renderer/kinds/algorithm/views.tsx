@@ -152,7 +152,7 @@ export const algorithmViews: KindViews<"hasProperties"> = {
   timeline: {
     levels: {
       story: "The labels of the nodes, their steps and their messages",
-      messages: "Each recorded event, on an axis of time",
+      messages: "Each recorded event, on a time axis",
       everything: "Each recorded event, with all clocks",
     },
     invitation(lab) {

@@ -26,7 +26,7 @@ export function ProgramOverview() {
       <header>
         <h2>Your program: {workload}</h2>
         <p>
-          {program.about} Press {listed(program.requests.map(titleOf), "or")} in the bar above, cut the
+          {program.about} Press {listed(program.requests.map(titleOf), "or")} in the bar above, partition the
           network, and see what arrives.
         </p>
       </header>

@@ -49,7 +49,7 @@ export function ProgramStep({ eventLog, event }: EventProps) {
       <Logged logs={step.filter((each) => isLocal(each, "log"))} />
       <Body title={`Body of ${event.name}`} of={send} />
       <Body title="The client's request" of={asked} />
-      <Body title="The reply" of={reply} />
+      <Body title="The response" of={reply} />
       <Sent eventLog={eventLog} sends={sends} wordsOf={sentText} />
     </>
   );

@@ -26,7 +26,7 @@ const stderrView: View<never> = {
 const hosting: Hosting = {
   requestsOf: (lab) => lab?.program?.requests ?? [],
   form: { label: "JSON…", title: "Send a message", Content: BodyForm },
-  notReady: "has not answered init",
+  notReady: "has not responded to init",
   requestText,
   // An error has room for its name here: "precondition failed".
   answerText: (reply) => detailOf(reply, "reply").error?.replaceAll("-", " ") ?? outcomeText(reply),

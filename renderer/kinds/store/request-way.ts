@@ -15,7 +15,7 @@ export function storeWayOf(eventLog: EventLog, request: RequestId): Way | null |
   const flow = flowOf(eventLog, request);
   if (flow !== null) return wayOfLegs(eventLog, flow);
   const strong = strongFlowOf(eventLog, request);
-  return strong && wayOfSteps(eventLog, strong, "The way through Raft", describeStrongFlow(strong));
+  return strong && wayOfSteps(eventLog, strong, "Path through Raft", describeStrongFlow(strong));
 }
 
 function wayOfLegs(eventLog: EventLog, flow: RequestFlow): Way {
@@ -27,12 +27,14 @@ function wayOfLegs(eventLog: EventLog, flow: RequestFlow): Way {
   const lines = [
     { ...point(`client to ${flow.node}`, began.id, "counted"), to: reply?.at ?? null },
     ...legs.filter(({ kind }) => kind === "forward").map(lineOf),
-    ...(own ? [point(`own copy of ${coordinator}`, own.event, own.counted ? "counted" : "late", "✓")] : []),
+    ...(own
+      ? [point(`local replica on ${coordinator}`, own.event, own.counted ? "counted" : "late", "✓")]
+      : []),
     ...legs.filter(({ kind }) => kind !== "forward").map(lineOf),
     ...hints.map(({ holder, target, event }) => point(`${holder} keeps a hint for ${target}`, event, "late")),
   ];
   const end = Math.max((reply ?? began).at, ...legs.map(endOf));
-  return { label: "Who was asked", summary: describeFlow(flow), lines, end };
+  return { label: "Replicas contacted", summary: describeFlow(flow), lines, end };
 }
 
 const endOf = (leg: Leg): number => leg.answeredAt ?? leg.arrivedAt ?? leg.sentAt;
@@ -46,16 +48,17 @@ function lineOf(leg: Leg): WayLine {
 /** One sentence with the result of the request and the nodes whose answers decided it. */
 function describeFlow(flow: RequestFlow): string {
   const { reply, began } = flow;
-  if (reply === null) return "It has not been answered yet.";
+  if (reply === null) return "There is no response yet.";
   const after = duration(reply.at - began.at);
-  if (reply.repeated) return `Answered after ${after}: it had been carried out before and was not again.`;
+  if (reply.repeated)
+    return `Responded after ${after}: the request had already been applied, and was not repeated.`;
   const who = answeredBy(flow);
   if (reply.ok)
     return who.length === 0
       ? `Done after ${after}.`
-      : `Done after ${after}, when ${listed(who)} had answered.`;
+      : `Done after ${after}, when ${listed(who)} had responded.`;
   const why = (reply.error ?? "failed").replaceAll("_", " ");
-  return `Failed after ${after}: ${why}. ${who.length === 0 ? "No owner" : `Only ${listed(who)}`} had answered.`;
+  return `Failed after ${after}: ${why}. ${who.length === 0 ? "No owner" : `Only ${listed(who)}`} had responded.`;
 }
 
 /** The nodes whose answers counted. Stand-ins are marked as such. */
@@ -71,7 +74,7 @@ function describeLeg({ kind, from, to, hintFor }: Leg): string {
     case "forward":
       return `${from} forwards to ${to}`;
     case "copy":
-      return `copy to ${to}`;
+      return `write to ${to}`;
     case "read":
       return `read from ${to}`;
     case "repair":
@@ -85,11 +88,11 @@ function fateOf({ kind, answeredAt, sentAt, inTime, lost, lostReason, refused, a
   if (answeredAt !== null) {
     const said = `✓ ${duration(answeredAt - sentAt)}`;
     if (inTime || kind === "forward") return { fate: "counted", said };
-    return { fate: "late", said: `${said}, ${kind === "repair" ? "afterwards" : "after the reply"}` };
+    return { fate: "late", said: `${said}, ${kind === "repair" ? "afterwards" : "after the response"}` };
   }
   if (lost !== null) return { fate: "lost", said: lostReason === null ? "✕ lost" : `✕ lost: ${lostReason}` };
-  if (refused !== null) return { fate: "refused", said: "↺ the ring had moved" };
-  return { fate: "waiting", said: arrived === null ? "… not arrived" : "… no answer came" };
+  if (refused !== null) return { fate: "refused", said: "↺ the ring had changed" };
+  return { fate: "waiting", said: arrived === null ? "… not arrived" : "… no response" };
 }
 
 function describeStrongFlow(flow: StrongFlow): string {

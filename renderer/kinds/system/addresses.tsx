@@ -50,8 +50,8 @@ export function OwnClient(props: { readonly system: SystemState; readonly isFold
   if (rows.length === 0) return null;
   const hint =
     clientsAt === null
-      ? "No cut reaches it."
-      : `It shares the cuts of ${clientsAt}${direct.length === 0 ? "" : `, except on ${direct.join(", ")}`}.`;
+      ? "Partitions do not affect it."
+      : `Partitions affect it as they do ${clientsAt}${direct.length === 0 ? "" : `, except on ${direct.join(", ")}`}.`;
   return (
     <Part title="Your own client">
       <div className={styles["stack"]}>
@@ -82,7 +82,9 @@ export function NodeAddresses({ node }: { readonly node: string }) {
   ]);
   return (
     <Fold title="Addresses">
-      <CopiedList rows={[...rows, { name: "folder", what: `the folder of ${node}`, text: known.folder }]} />
+      <CopiedList
+        rows={[...rows, { name: "folder", what: `the data directory of ${node}`, text: known.folder }]}
+      />
     </Fold>
   );
 }

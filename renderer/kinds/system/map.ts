@@ -28,7 +28,7 @@ export function heldAt({ mode, cursor, lab, eventLog }: LabStore, at: TimeMs): H
 }
 
 const warningsIn = lastingList(isWarning);
-const talksPast = "talks past the lab";
+const talksPast = "bypasses the lab";
 const warningWords: ReadonlyMap<string | undefined, string> = new Map([
   ["bypass", talksPast],
   ["unknown-sender", "unknown sender"],
@@ -66,7 +66,7 @@ export function describeAlarm(nodes: readonly (ShownNode & NodeMarks)[]): string
       leaders[0]!.label!.text,
     );
   const talker = nodes.find(({ warnings }) => warnings?.includes(talksPast));
-  return talker === undefined ? null : `Cuts miss some traffic of ${talker.node}`;
+  return talker === undefined ? null : `Partitions miss some traffic of ${talker.node}`;
 }
 
 /** "A and B both say they are leader". */

@@ -11,8 +11,8 @@ import { RequestForm } from "../../hosting/request-form.tsx";
 const useTyped = create(() => ({ operation: "", key: "", value: "" }));
 
 const valueHints: ReadonlyMap<string, string> = new Map([
-  ["put", "Any text. Empty: the next number."],
-  ["add", "A number. Empty: the next one."],
+  ["put", "Any text. Leave it empty for the next number."],
+  ["add", "A number. Leave it empty for the next number."],
   ["cas", 'The old and the new value, as in ["1", "2"].'],
 ]);
 

@@ -116,6 +116,6 @@ function nextStep(lab: LabState, { operations }: SystemInfo): string {
   const starting = lab.nodes.filter(({ status }) => status === "starting").length;
   if (starting > 0) return `The lab waits for ${plural(starting, "node")} to start.`;
   if (operations.length === 0)
-    return "Point your own client at an address below, cut the network, and see what the servers do.";
+    return "Point your own client at an address below, partition the network, and see what the servers do.";
   return `Cut a node off, and press ${listed(usualKinds(lab).map(titleOf), "or")} on each side.`;
 }

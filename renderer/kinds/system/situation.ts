@@ -40,14 +40,14 @@ function faultText(band: Band, named: (node: string) => string): string | null {
     return `${named(band.node)} ${band.how === "failed" ? "failed" : `was ${band.how}`}`;
   if (band.kind === "link") {
     const { from, to } = endsOf(band.link);
-    return `the link from ${from} to ${to} was ${band.isBlocked ? "cut" : "made slow or unreliable"}`;
+    return `the link from ${from} to ${to} was ${band.isBlocked ? "blocked" : "made slow or unreliable"}`;
   }
   if (band.kind !== "partition") return null;
   const [side = [], rest = [], third] = band.groups.toSorted((a, b) => a.length - b.length);
   const isWhole = third === undefined && band.cut.length === 2 * side.length * rest.length;
   return isWhole
     ? `${listed(side.map(named))} ${side.length === 1 ? "was" : "were"} cut off from ${listed(rest.map(named))}`
-    : "some links were cut";
+    : "some links were blocked";
 }
 
 function faultSentences(faults: readonly Band[], leading: readonly RoleSpan[], at: TimeMs): string[] {

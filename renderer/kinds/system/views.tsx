@@ -35,7 +35,7 @@ const outputView: View<never> = {
 
 const beforeLoss = {
   title: "Start all servers again?",
-  text: "They begin with empty folders, so their data is deleted. The recording is kept.",
+  text: "They begin with empty data directories, so their data is deleted. The recording is kept.",
   confirm: "Start again",
 };
 
@@ -84,7 +84,7 @@ export const systemViews: KindViews<never> = {
     isOwnFile: isSystemFile,
     useForms: useSystemForms,
   },
-  wiping: "Its folder is emptied, and its next start runs the set-up again",
+  wiping: "Its data directory is emptied, and its next start runs the set-up again",
   ending: {
     forNew: "These servers end, and their data is deleted. Their recording stays under Recordings.",
     forResumed: "The servers that run now end, and their data is deleted. Their recording is kept.",

@@ -39,7 +39,7 @@ export function Palette() {
         </div>
         <Command.List className={styles["list"]}>
           <Command.Empty className={styles["empty"]}>
-            No command matches. Try “cut”, “theme” or “node”.
+            No command matches. Try “partition”, “theme” or “node”.
           </Command.Empty>
           {groups.map(([group, inGroup]) => (
             <Command.Group key={group} heading={group} className={styles["group"]}>

@@ -140,5 +140,5 @@ export const laneCommands: readonly WindowCommand[] = [
   })),
   ...ofAllLanes,
   fold("idle", "I", "idle time", () => isIdleFolded(labStore.getState())),
-  fold("chains", "C", "chains of like events", () => useAnnotations.getState().folds.chains),
+  fold("chains", "C", "chains of similar events", () => useAnnotations.getState().folds.chains),
 ].map((command) => ({ ...command, group: "Lanes and notes" }));

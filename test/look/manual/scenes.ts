@@ -290,7 +290,7 @@ const firstHunt: Scene = {
   size: [1240, 760],
   async play({ page, take }) {
     await dropFile(page, "session.lightcone", huntedSession("first-hunt.md", / hunt /));
-    await sees(page, "Recorded session");
+    await sees(page, "Saved recording");
     await pictureOf(page).getByText("read: nothing").first().click();
     await page.keyboard.press("y");
     await sees(page, "The two quorums have no replica in common.");

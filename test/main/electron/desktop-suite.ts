@@ -199,7 +199,7 @@ export function desktopSuite<Kind extends Application>(
       expect((await call("lab.state", {})).nodes).toEqual([]);
       await page.keyboard.press("x");
       await page.getByRole("button", { name: "Start a cluster…" }).click();
-      for (const name of ["Nodes", "N, copies", "R, to read", "W, to write"])
+      for (const name of ["Nodes", "N, replicas", "R, to read", "W, to write"])
         await page.getByRole("textbox", { name }).fill("1");
       await page.getByRole("button", { name: "Start the cluster" }).click();
       await page.locator('[data-part="cluster"] [data-node="node-1"]').waitFor();

@@ -83,7 +83,7 @@ describe("the keys", () => {
     expect(await press("K", { lab: withStatus("killed"), selection: node1 })).toEqual([]);
     expect(said()).toMatch(/not running/);
     expect(await press("H", { lab })).toEqual([]);
-    expect(said()).toBe("No link is cut, slow or lossy.");
+    expect(said()).toBe("No link is blocked, slow or lossy.");
   });
 });
 
@@ -106,7 +106,7 @@ describe("what can be done to a node", () => {
       "5 seconds behind",
       "1 minute behind",
       "1 hour behind",
-      "Set it right",
+      "Reset the clock",
     ]);
   });
 
@@ -146,14 +146,14 @@ describe("what can be done to a link", () => {
 
   it("is to cut it while it is open, and to reconnect what is cut", () => {
     expect(labels(link, lab)).toEqual([
-      "Cut both ways",
-      "Cut only node-1 to node-3",
-      "Cut only node-3 to node-1",
+      "Block both ways",
+      "Block only node-1 to node-3",
+      "Block only node-3 to node-1",
     ]);
     expect(labels(link, cutFrom("node-3"))).toEqual([
-      "Cut both ways",
+      "Block both ways",
       "Reconnect",
-      "Cut only node-1 to node-3",
+      "Block only node-1 to node-3",
     ]);
     expect(calls(link, cutFrom("node-3"), "link.reconnect")).toEqual(block(bothWays, false));
     expect(calls(link, lab, "fault.cut")).toEqual(block(bothWays, true));

@@ -18,7 +18,7 @@ describe("a belief beside the truth", () => {
   });
 
   it("is told in words", () => {
-    expect(verdictText("wrong", "dead")).toBe("taken for dead though it runs");
+    expect(verdictText("wrong", "dead")).toBe("believed dead, but running");
     expect(verdictText("behind", "alive")).toBe("not noticed yet");
     expect(verdictText("behind", "suspect")).toBe("only suspected so far");
   });

@@ -147,9 +147,9 @@ describe("the sides of the network", () => {
 
   it("are named by the smaller one", () => {
     expect(describeSides([["node-4"], ["node-1", "node-2"]])).toBe("node-4 cut off");
-    expect(describeSides([["A"], ["B"]])).toBe("A ↔ B cut");
+    expect(describeSides([["A"], ["B"]])).toBe("A ↔ B blocked");
     expect(describeSides([three, ["D", "E"]])).toBe("D, E cut off");
-    expect(describeSides([["A"], ["B"], ["C"]])).toBe("cut into 3 sides");
+    expect(describeSides([["A"], ["B"], ["C"]])).toBe("3-way partition");
     expect(describeSides([three])).toBeNull();
   });
 

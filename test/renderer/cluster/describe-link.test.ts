@@ -23,7 +23,7 @@ describe("a link in words", () => {
       duplicate: 0.01,
       reorder: 0.5,
     });
-    expect(settingTexts(slow)).toEqual(["20–80 ms", "12.5 % lost", "1 % twice", "50 % overtaken"]);
+    expect(settingTexts(slow)).toEqual(["20–80 ms", "12.5 % lost", "1 % duplicated", "50 % reordered"]);
   });
 
   it("tells the whole link in one sentence", () => {

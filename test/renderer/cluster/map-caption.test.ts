@@ -16,5 +16,5 @@ it("leaves out the sides where they would be cut", async () => {
     ["node-1", "node-2", "node-3"],
     ["node-4", "node-5"],
   ];
-  expect(mapCaption([shown], sides, [], { width: 310, height: 196, em: 13 })).toBe(`Copies of ${key}`);
+  expect(mapCaption([shown], sides, [], { width: 310, height: 196, em: 13 })).toBe(`Replicas of ${key}`);
 });

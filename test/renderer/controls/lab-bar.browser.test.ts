@@ -40,7 +40,7 @@ describe("the lab bar", () => {
 
     await press("Partition");
     await axe.look("partition", "dialog");
-    await form().getByRole("button", { name: "Cut between the owners of cart" }).click();
+    await form().getByRole("button", { name: "Partition the owners of cart" }).click();
     await hasChips("node-3 cut off");
     // Until then, node-1 would store the write that fails, and its counter would be one higher.
     await expect
@@ -212,7 +212,7 @@ describe("the lab bar", () => {
       .boundingBox())!;
     await page.mouse.click(x + width / 2, y + height / 2);
     await inspector().getByText("The link is open, but slow or unreliable.").waitFor();
-    await real.button("Cut only node-3 to node-1").click();
+    await real.button("Block only node-3 to node-1").click();
     await inspector().getByText("Messages from node-3 to node-1 are dropped.").waitFor();
     const axe = new Axe(real);
     await axe.look("link", '[data-part="inspector"]');

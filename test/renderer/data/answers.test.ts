@@ -20,7 +20,7 @@ describe("an answer in words", () => {
   it("says on how many replicas, in what time", () => {
     expect(headline(operation)).toBe("Written on 2 of 3 replicas in 3.4 ms");
     expect(headline({ ...operation, op: "get", answer: { ...answer, values: [] } })).toBe(
-      "No value, says 2 of 3 replicas, in 3.4 ms",
+      "No value on 2 of 3 replicas, read in 3.4 ms",
     );
     expect(headline({ ...operation, answer: null })).toMatch(/^Waiting/);
     expect(headline({ ...operation, answer: null, failure })).toBe(failure.message);
@@ -49,17 +49,17 @@ describe("a failure in words", () => {
       { kind: "process", node: "node-2", status: "killed" },
     ] as const;
     expect(remedy(short, faults, false)).toBe(
-      "Too few replicas answered: lower W, heal the network or restart node-2.",
+      "Too few replicas responded: lower W, heal the network or restart node-2.",
     );
     expect(
-      remedy({ ...failure, message: 'The key "did not answer" is too large.' }, faults, false),
+      remedy({ ...failure, message: 'The key "did not respond" is too large.' }, faults, false),
     ).toBeNull();
   });
 
   it.each([
-    [{ kind: "node", node: "node-4" }, "node-4 did not answer: try again."],
-    [{ kind: "replicas" }, "Too few replicas answered: try again."],
-    [{ kind: "replicas", lower: "r" }, "Too few replicas answered: lower R."],
+    [{ kind: "node", node: "node-4" }, "node-4 did not respond: try again."],
+    [{ kind: "replicas" }, "Too few replicas responded: try again."],
+    [{ kind: "replicas", lower: "r" }, "Too few replicas responded: lower R."],
   ] as const)("advises a smaller quorum only where that would help: %j", (shortfall, advice) => {
     expect(remedy({ ...failure, shortfall }, [], false)).toBe(advice);
   });

@@ -108,7 +108,7 @@ describe("cluster map", () => {
     await drag(await centreOf("[data-node=node-1]"), await centreOf("[data-node=node-3]"));
     await page.mouse.up();
     await page.getByLabel("Lost, %").fill("120");
-    await page.getByText("A share lies between 0 and 100 %.").waitFor();
+    await page.getByText("A percentage must be between 0 and 100 %.").waitFor();
     await expect.poll(() => button("Set the link").isDisabled()).toBe(true);
   });
 
@@ -131,7 +131,7 @@ describe("cluster map", () => {
     await open("panel=map&calm");
     const [a, b] = [await centreOf("[data-node=node-3]"), await centreOf("[data-node=node-4]")];
     await page.mouse.click((a.x + b.x) / 2, (a.y + b.y) / 2, { button: "right" });
-    await item("Cut both ways").click();
+    await item("Block both ways").click();
     await expect
       .poll(async () => (await calls()).map(({ params }) => params))
       .toEqual([
@@ -218,8 +218,8 @@ describe("members", () => {
       .getByRole("row", { name: /The lab knows/ })
       .getByText("killed")
       .waitFor();
-    await page.getByText("taken for dead though it runs").first().waitFor();
-    await page.getByText("suspected though it runs").first().waitFor();
+    await page.getByText("believed dead, but running").first().waitFor();
+    await page.getByText("suspected, but running").first().waitFor();
     await page.getByText("not noticed yet").first().waitFor();
     await page.getByText("declared dead by 1 of 2").first().waitFor();
   });
@@ -273,7 +273,7 @@ describe("data", () => {
     await page.getByRole("radio", { name: "node-3" }).check();
     await send();
     await fill("a", "1");
-    await page.getByText("Answers (1)").click();
+    await page.getByText("Responses (1)").click();
     await page.getByText("Written on 2 of 3 replicas in 3.4 ms").waitFor();
     await page.getByRole("radio", { name: "W 3" }).check();
     await more();
@@ -304,12 +304,12 @@ describe("data", () => {
     await fill("a", "1");
     await send();
     await fill("a", "1");
-    await page.getByText("Answers (1)").click();
+    await page.getByText("Responses (1)").click();
     await page.getByText("It may have happened, or may still happen.").first().waitFor();
     await fail(true);
     await send();
     await fill("a", "1");
-    await page.getByText("Answers (2)").click();
+    await page.getByText("Responses (2)").click();
     await page.getByText("It certainly had no effect").first().waitFor();
   });
 
@@ -341,7 +341,7 @@ describe("log", () => {
     await page.keyboard.press("ArrowUp");
     await expect.poll(selection).toEqual(before);
     await page.getByLabel("Words in the event").fill("no such word");
-    await page.getByText("No event fits the filter.").waitFor();
+    await page.getByText("No event matches the filter.").waitFor();
   });
 
   it("draws only the rows in view, and follows the end until the person scrolls", async () => {
@@ -382,7 +382,7 @@ describe("conflicts", () => {
 
 it.each([
   ["map", "The nodes and their links appear here"],
-  ["links", "Every link from each node to each other appears here"],
+  ["links", "The links between all nodes appear here"],
   ["members", "What each node believes of the others appears here"],
   ["statistics", "Messages appear here"],
   ["ring", "The hash ring appears here"],

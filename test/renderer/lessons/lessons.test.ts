@@ -29,7 +29,7 @@ describe("the three cards", () => {
   it("are in this order, each with steps of its own for every run", () => {
     expect(lessons.map((lesson) => lesson.title)).toEqual([
       "Write a value and follow it",
-      "Cut the network and write on both sides",
+      "Partition the network and write on both sides",
       "Kill a node and keep writing",
     ]);
     for (const lesson of lessons) {

@@ -51,8 +51,8 @@ describe("the card that follows a write", () => {
   it("tells who stored the value from who had confirmed it", async () => {
     expect(await (await opened("follow")).rest()).toMatchInlineSnapshot(`
       [
-        "Write drink = tea: node-1, node-4 and node-5 have stored “tea”. The client had its answer after 982 ms, when node-1 and node-4 had confirmed it.",
-        "Read it elsewhere: node-2 answered “tea”. A chain of arrows leads from the write to this answer.",
+        "Write drink = tea: node-1, node-4 and node-5 have stored “tea”. The client got its response after 982 ms, when node-1 and node-4 had confirmed it.",
+        "Read it elsewhere: node-2 returned “tea”. A chain of arrows leads from the write to this response.",
       ]
     `);
   });
@@ -62,7 +62,7 @@ describe("the card that follows a write", () => {
     await lab.call("node.kill", { node: owners[2]! });
     await pass(20_000);
     expect(await next()).toMatchInlineSnapshot(
-      `"Write drink = tea: node-1 and node-4 have stored “tea”. The client had its answer after 982 ms, when node-1 and node-4 had confirmed it. node-3 kept a hint for node-5: a copy to hand over later."`,
+      `"Write drink = tea: node-1 and node-4 have stored “tea”. The client got its response after 982 ms, when node-1 and node-4 had confirmed it. node-3 kept a hint for node-5: a write to deliver later."`,
     );
   });
 
@@ -81,9 +81,9 @@ describe("the card that cuts the network", () => {
     await pass(10_000);
     expect([...said, await next()]).toMatchInlineSnapshot(`
       [
-        "Cut the network: node-1, node-2 and node-5 on one side, node-3 and node-4 on the other.",
+        "Partition the network: node-1, node-2 and node-5 on one side, node-3 and node-4 on the other.",
         "Write on both sides: Both clients were told that their value is stored. No chain of arrows leads from one write to the other.",
-        "Heal and read: node-1 answered “noon” and “six”. Both writes had succeeded, with W = 1. Neither client knew of the other's value, so both are kept. Hinted handoff brought “noon” to node-3 and node-4, and “six” to node-1. A hint is a copy that waits for an owner out of reach.",
+        "Heal and read: node-1 returned “noon” and “six”. Both writes had succeeded, with W = 1. Neither client knew of the other's value, so both are kept. Hinted handoff brought “noon” to node-3 and node-4, and “six” to node-1. A hint is a write that is kept for an unreachable owner.",
       ]
     `);
   });
@@ -91,21 +91,21 @@ describe("the card that cuts the network", () => {
   it("names the read in a cluster without hints", async () => {
     const { rest } = await opened("cut", { replication: { hints: false, antiEntropyInterval: 0 } });
     expect((await rest()).at(-1)).toMatchInlineSnapshot(
-      `"Heal and read: node-1 answered “noon” and “six”. Both writes had succeeded, with W = 1. Neither client knew of the other's value, so both are kept. The read brought “noon” to node-3 and node-4, and “six” to node-1."`,
+      `"Heal and read: node-1 returned “noon” and “six”. Both writes had succeeded, with W = 1. Neither client knew of the other's value, so both are kept. The read brought “noon” to node-3 and node-4, and “six” to node-1."`,
     );
   });
 
   it("says that nothing repaired the copies", async () => {
     const replication = { hints: false, readRepair: "off", antiEntropyInterval: 0 } as const;
     expect((await (await opened("cut", { replication })).rest()).at(-1)).toMatchInlineSnapshot(
-      `"Heal and read: node-1 answered “noon” and “six”. Both writes had succeeded, with W = 1. Neither client knew of the other's value, so both are kept. node-3 and node-4 still lacked “noon”. node-1 still lacked “six”."`,
+      `"Heal and read: node-1 returned “noon” and “six”. Both writes had succeeded, with W = 1. Neither client knew of the other's value, so both are kept. node-3 and node-4 still lacked “noon”. node-1 still lacked “six”."`,
     );
   });
 
-  it("says which value was thrown away when the last write wins", async () => {
+  it("says which value was discarded when the last write wins", async () => {
     const { rest } = await opened("cut", { replication: { conflicts: { "": "last-write-wins" } } });
     expect((await rest()).at(-1)).toMatchInlineSnapshot(
-      `"Heal and read: node-1 answered “six”. Both writes had succeeded, with W = 1. The last write wins here, so “noon” was thrown away. The read brought “six” to node-1."`,
+      `"Heal and read: node-1 returned “six”. Both writes had succeeded, with W = 1. The last write wins here, so “noon” was discarded. The read brought “six” to node-1."`,
     );
   });
 
@@ -114,7 +114,7 @@ describe("the card that cuts the network", () => {
     await next();
     await lab.call("partition.heal", {});
     expect(await next()).toMatchInlineSnapshot(
-      `"Write on both sides: Both clients were told that their value is stored. The cut did not hold: a chain of arrows leads from one write to the other."`,
+      `"Write on both sides: Both clients were told that their value is stored. The partition did not hold: a chain of arrows leads from one write to the other."`,
     );
   });
 });
@@ -123,10 +123,10 @@ describe("the card that kills a node", () => {
   it("kills a replica of a cluster without a leader", async () => {
     expect(await (await opened("kill")).rest()).toMatchInlineSnapshot(`
       [
-        "Write greeting = hello: node-1, node-2 and node-4 have stored “hello”. The client had its answer after 702 ms, when node-1 and node-2 had confirmed it.",
+        "Write greeting = hello: node-1, node-2 and node-4 have stored “hello”. The client got its response after 702 ms, when node-1 and node-2 had confirmed it.",
         "Kill a replica: node-2 is dead: its lane ends. node-1 and node-4 still hold “hello”.",
-        "Write again: node-1 and node-4 have stored “goodbye”. The client had its answer after 982 ms, when node-1 and node-4 had confirmed it. node-5 kept a hint for node-2: a copy to hand over later.",
-        "Restart it and read: node-2 answered “goodbye”. Hinted handoff brought “goodbye” to node-2. A hint is a copy that waits for an owner out of reach.",
+        "Write again: node-1 and node-4 have stored “goodbye”. The client got its response after 982 ms, when node-1 and node-4 had confirmed it. node-5 kept a hint for node-2: a write to deliver later.",
+        "Restart it and read: node-2 returned “goodbye”. Hinted handoff brought “goodbye” to node-2. A hint is a write that is kept for an unreachable owner.",
       ]
     `);
   });
@@ -135,10 +135,10 @@ describe("the card that kills a node", () => {
     const { rest } = await opened("kill", { nodes: 3, replication: { consistency: "strong" } });
     expect(await rest()).toMatchInlineSnapshot(`
       [
-        "Write greeting = hello: node-1, node-2 and node-3 have stored “hello”. The client had its answer after 3.18 s, when the leader of term 1 had committed it.",
+        "Write greeting = hello: node-1, node-2 and node-3 have stored “hello”. The client got its response after 3.18 s, when the leader of term 1 had committed it.",
         "Kill the leader: node-1 is dead: its lane ends. The others elected node-2 after 9.67 s. It leads term 2.",
-        "Write again: node-2 and node-3 have stored “goodbye”. The client had its answer after 1.32 s, when the leader of term 2 had committed it.",
-        "Restart it and read: node-1 answered “goodbye”. The leader's log brought “goodbye” to node-1.",
+        "Write again: node-2 and node-3 have stored “goodbye”. The client got its response after 1.32 s, when the leader of term 2 had committed it.",
+        "Restart it and read: node-1 returned “goodbye”. The leader's log brought “goodbye” to node-1.",
       ]
     `);
   });
@@ -147,10 +147,10 @@ describe("the card that kills a node", () => {
     const { rest } = await opened("kill", { nodes: 2, replication: { consistency: "strong" } });
     expect(await rest()).toMatchInlineSnapshot(`
       [
-        "Write greeting = hello: node-1 and node-2 have stored “hello”. The client had its answer after 3.05 s, when the leader of term 1 had committed it.",
+        "Write greeting = hello: node-1 and node-2 have stored “hello”. The client got its response after 3.05 s, when the leader of term 1 had committed it.",
         "Kill the leader: node-1 is dead: its lane ends. Nobody was elected. That takes a majority of the voters, and 1 node is left.",
         "Write again: The write at node-2 failed: no quorum.",
-        "Restart it and read: node-1 answered “hello”.",
+        "Restart it and read: node-1 returned “hello”.",
       ]
     `);
   });
@@ -158,10 +158,10 @@ describe("the card that kills a node", () => {
   it("runs on a register", async () => {
     expect(await (await opened("kill", { nodes: 3, kind: "register" })).rest()).toMatchInlineSnapshot(`
       [
-        "Write greeting = hello: node-1, node-2 and node-3 have stored “hello”. The client had its answer after 1.4 s, when node-1 and node-2 had confirmed it.",
+        "Write greeting = hello: node-1, node-2 and node-3 have stored “hello”. The client got its response after 1.4 s, when node-1 and node-2 had confirmed it.",
         "Kill a replica: node-3 is dead: its lane ends. node-1 and node-2 still hold “hello”.",
-        "Write again: node-1 and node-2 have stored “goodbye”. The client had its answer after 1.4 s, when node-1 and node-2 had confirmed it.",
-        "Restart it and read: node-3 answered “goodbye”. The read brought “goodbye” to node-3.",
+        "Write again: node-1 and node-2 have stored “goodbye”. The client got its response after 1.4 s, when node-1 and node-2 had confirmed it.",
+        "Restart it and read: node-3 returned “goodbye”. The read brought “goodbye” to node-3.",
       ]
     `);
   });

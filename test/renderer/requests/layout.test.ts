@@ -26,7 +26,7 @@ it.each([
   [[6, 13, 31], "5 ms, 10 ms, 20 ms, 50 ms"],
   [[10], "10 ms, 20 ms"],
   [[0], "≤ 1 ms, 2 ms"],
-  [[0, 1e-6, 13, null], "≤ 10 ms, 20 ms, no answer"],
+  [[0, 1e-6, 13, null], "≤ 10 ms, 20 ms, no response"],
 ])("has ticks around the waits %j, and each can be clicked", (waits, ticks) => {
   const layout = laidOut(waits);
   expect(layout.waitTicks.map(({ text }) => text).join(", ")).toBe(ticks);

@@ -81,7 +81,7 @@ describe("words about runs and hunts", () => {
     for (const text of ["", "-1", "1.5", "1e3", "seven", "9007199254740992"])
       expect(seedProblem(text)).toMatch(/whole number/);
     expect(rangeProblem("1", "1000")).toBeNull();
-    expect(rangeProblem("5", "4")).toMatch(/above the last/);
+    expect(rangeProblem("5", "4")).toMatch(/greater than the last/);
     expect(rangeProblem("x", "4")).toMatch(/whole number/);
   });
 

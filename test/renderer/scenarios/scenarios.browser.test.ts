@@ -269,7 +269,7 @@ describe("scenarios in the window", () => {
     await panel("hunts").getByText("A hunt plays one scenario under many seeds").waitFor();
     await page.getByLabel("Scenario").selectOption({ label: "Numbers given out twice" });
     await page.getByLabel("Seeds to").fill("0");
-    await page.getByText("The first seed is above the last: exchange them.").waitFor();
+    await page.getByText("The first seed is greater than the last: swap them.").waitFor();
     await expect.poll(() => button("Hunt").isDisabled()).toBe(true);
     await page.getByLabel("Seeds to").fill("3");
     await page.getByText("Stop at the first failure").click();
@@ -285,7 +285,7 @@ describe("scenarios in the window", () => {
     await second.getByText(/Minimised: 3 → 1 node,/).waitFor();
     await second.click();
 
-    await page.getByText("Recorded session").waitFor();
+    await page.getByText("Saved recording").waitFor();
     const { studio } = await running.state();
     const proof = studio.hunt?.failures.find(({ seed }) => seed === 2)?.proof;
     expect(proof).toEqual(expect.any(Number));
@@ -312,12 +312,12 @@ describe("scenarios in the window", () => {
     await panel("hunts").getByRole("alert").getByText("nowhere does not exist").waitFor();
 
     await page
-      .getByRole("list", { name: "Kept hunts" })
+      .getByRole("list", { name: "Saved hunts" })
       .getByRole("button", { name: "first release" })
       .click();
     await page.getByRole("heading", { name: "2 failures in 1 group" }).waitFor();
     await page.getByRole("button", { name: "Seed 1, and 1 more like it" }).click();
-    await page.getByText("Recorded session").waitFor();
+    await page.getByText("Saved recording").waitFor();
 
     await real.goTo("Hunts");
     await open(merged);

@@ -36,7 +36,7 @@ it("resumes the cluster of a recording after asking, and offers the way back; ti
   }
   await page.getByLabel("Earlier clusters").selectOption("Older than a day");
   await page.getByText("There is nothing of that age to delete.").waitFor();
-  await page.getByLabel("Earlier clusters").selectOption("Whatever their age");
+  await page.getByLabel("Earlier clusters").selectOption("Any age");
   await page.getByRole("button", { name: /^Delete \d/ }).click();
   await page
     .getByText(/of disk space were freed/)

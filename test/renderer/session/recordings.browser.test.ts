@@ -30,7 +30,7 @@ describe("recordings in the window", () => {
       .waitFor();
     await real.goTo("Recordings");
     await page.getByRole("row", { name: /Milk/ }).getByRole("button", { name: "Open" }).click();
-    await page.getByText("Recorded session").waitFor();
+    await page.getByText("Saved recording").waitFor();
     await idle();
     for (const name of ["Kill", "Partition"]) await expect.poll(() => button(name).count()).toBe(0);
     await real.search().fill("errand");
@@ -73,7 +73,7 @@ describe("recordings in the window", () => {
       .getByRole("row", { name: /Played/ })
       .getByRole("button", { name: "Open" })
       .click();
-    await page.getByText("Recorded session").waitFor();
+    await page.getByText("Saved recording").waitFor();
     await idle();
     const moment = page.getByLabel("Moment shown");
     const now = async () => Number(await moment.inputValue());
@@ -108,7 +108,7 @@ describe("recordings in the window", () => {
       .getByRole("row", { name: /Turned/ })
       .getByRole("button", { name: "Open" })
       .click();
-    await page.getByText("Recorded session").waitFor();
+    await page.getByText("Saved recording").waitFor();
     await idle();
     for (let times = 0; times < 8; times++) await page.keyboard.press("w");
     const [first, last] = [
@@ -144,11 +144,11 @@ describe("recordings in the window", () => {
     const chooser = page.waitForEvent("filechooser");
     await button("Import…").click();
     await (await chooser).setFiles(path);
-    await page.getByText("Recorded session").waitFor();
+    await page.getByText("Saved recording").waitFor();
     await idle();
     const year = new RegExp(`\\b${new Date().getFullYear()}\\b(?! events)`, "g");
     expect((await panel("recording").innerText()).match(year), "the date is given once").toHaveLength(1);
-    const [live, recorded] = [real.live(), page.getByText("Recorded session")];
+    const [live, recorded] = [real.live(), page.getByText("Saved recording")];
     await button("Back to live").click();
     await live.waitFor();
     await page.goBack();
@@ -171,7 +171,7 @@ describe("recordings in the window", () => {
       await chooser
     ).setFiles({ name: "holiday.lightcone", mimeType: "image/png", buffer: Buffer.from("no session") });
     await page.locator('[data-state="open"] >> text=/session/').first().waitFor();
-    expect(await page.getByText("Recorded session").count()).toBe(0);
+    expect(await page.getByText("Saved recording").count()).toBe(0);
   });
 
   it("takes no click from what lies under a message", async () => {
@@ -188,7 +188,7 @@ describe("recordings in the window", () => {
     const message = page.locator('li[data-state="open"]');
     await message.waitFor();
     await rows.first().getByRole("button", { name: "Open" }).click();
-    await page.getByText("Recorded session").waitFor();
+    await page.getByText("Saved recording").waitFor();
     expect(await message.count()).toBe(1);
     await message.getByRole("button", { name: "Close" }).click();
     await message.waitFor({ state: "detached" });

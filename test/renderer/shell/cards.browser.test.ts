@@ -25,15 +25,15 @@ it("leads from the invitation through a first write, and ends with the write and
   expect(await panel("timeline").locator("svg").getByText("write tea").count()).toBe(1);
   await button("Read it elsewhere").click();
   await panel("cards")
-    .getByText(/answered “tea”/)
+    .getByText(/returned “tea”/)
     .waitFor();
   await drawn("write tea");
   await drawn("read: tea");
 });
 
 it("leads through a split brain to the conflict it causes, says why, and goes on to the next card", async () => {
-  await openCard("Cut the network and write on both sides");
-  await button("Cut the network").click();
+  await openCard("Partition the network and write on both sides");
+  await button("Partition the network").click();
   await button("Write on both sides").click();
   await page.getByText("No chain of arrows leads from one write to the other.").waitFor();
   await drawn("write noon");
@@ -71,7 +71,7 @@ it("leads through the kill of a replica to its return", async () => {
   for (const step of ["Write greeting = hello", "Kill a replica", "Write again", "Restart it and read"])
     await button(step).click();
   await panel("cards")
-    .getByText(/answered “goodbye”\. .* brought “goodbye” to node-/)
+    .getByText(/returned “goodbye”\. .* brought “goodbye” to node-/)
     .waitFor();
   await drawn("restarted");
   await running.untilAlive(["node-1", "node-2", "node-3"]);

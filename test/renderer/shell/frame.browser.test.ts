@@ -150,7 +150,7 @@ describe("the frame", () => {
     await page.mouse.move(200, border.y - 60);
     await page.mouse.up();
     await expect.poll(() => heightOf("events")).toBeCloseTo(before + 60, -1);
-    await real.command("Make the timeline lower");
+    await real.command("Make the timeline shorter");
     await expect.poll(() => heightOf("events")).toBeGreaterThan(before + 90);
     const left = await heightOf("events");
     await page.reload();

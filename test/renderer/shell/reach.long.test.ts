@@ -32,7 +32,7 @@ describe("the window for everybody", () => {
     }
     for (const [key, name] of [
       ["ControlOrMeta+Shift+P", "Command palette"],
-      ["?", "All keys"],
+      ["?", "Keyboard shortcuts"],
       ["m", "Note"],
       ["ControlOrMeta+s", "Keep this recording"],
     ] as const) {

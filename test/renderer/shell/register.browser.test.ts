@@ -40,7 +40,7 @@ describe("the register in the window", () => {
     const dialog = page.getByRole("dialog", { name: "New cluster" });
     await dialog.getByLabel("Kind of node").selectOption("register");
     await dialog.getByLabel("requestTimeout").fill("4000");
-    expect(await dialog.getByLabel("N, copies").count()).toBe(0);
+    expect(await dialog.getByLabel("N, replicas").count()).toBe(0);
     await button("Start the cluster").click();
     await dialog.waitFor({ state: "detached" });
     expect(await oldError.count(), "an error from before the new cluster").toBe(0);
@@ -51,7 +51,7 @@ describe("the register in the window", () => {
     await running.call("partition.make", { kind: "isolate", node: "node-3" });
 
     const form = await fillWrite(page, "cart", "milk");
-    expect(await form.innerText()).not.toMatch(/copies to wait for/);
+    expect(await form.innerText()).not.toMatch(/replicas to wait for/);
     await form.getByText("More").click();
     await expect.poll(() => form.innerText()).toMatch(/More\s+Add a client$/);
     await form.getByLabel("Value", { exact: true }).focus();

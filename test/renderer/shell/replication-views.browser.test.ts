@@ -79,15 +79,15 @@ describe("replication in the window", () => {
   it("draws a request as it fanned out", async () => {
     await (await fillWrite(page, "colour", "blue")).getByLabel("Value").press("Enter");
     const form = await fillWrite(page, "colour", "blue");
-    await form.getByText("Answers (1)").click();
+    await form.getByText("Responses (1)").click();
     await form.getByText("Written on").waitFor();
     await idle();
     await button("Show the request on the timeline").click();
     await page.keyboard.press("Escape");
     const inspector = panel("inspector");
-    await inspector.getByText("The way of its request").click();
-    await inspector.getByText(/^Done after .*, when node-\d.* had answered\.$/).waitFor();
-    const asked = inspector.getByRole("list", { name: "Who was asked" });
+    await inspector.getByText("Request path").click();
+    await inspector.getByText(/^Done after .*, when node-\d.* had responded\.$/).waitFor();
+    const asked = inspector.getByRole("list", { name: "Replicas contacted" });
     await expect.poll(() => asked.getByText(/^copy to node-/).count()).toBe(2);
     await asked
       .getByText(/^copy to node-/)

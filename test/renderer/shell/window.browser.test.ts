@@ -86,8 +86,8 @@ describe("the window", () => {
 
   it("says where it is typed why a quorum cannot work", async () => {
     await runFromPalette("new cluster");
-    await page.getByLabel("N, copies").fill("9");
-    await page.getByText("With 3 nodes there are 3 of 9 copies until you add more.").waitFor();
+    await page.getByLabel("N, replicas").fill("9");
+    await page.getByText("With 3 nodes there are 3 of 9 replicas until you add more.").waitFor();
     await page.getByLabel("R, to read").fill("10");
     await page.getByText("r = 10 cannot be met").waitFor();
     await expect.poll(() => button("Start the cluster").isDisabled()).toBe(true);

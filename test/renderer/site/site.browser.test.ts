@@ -149,7 +149,7 @@ it("asks what if by click and key, keeps it in a link and a file, and says where
   await play(page, recordedLessons[0]!.replace(".yaml", ""));
   await told(page, /This is a recording of etcd/);
   await page.keyboard.press("w");
-  await told(page, "Real servers never do the same twice");
+  await told(page, "Real servers are not deterministic");
 });
 
 it("opens the rows and the links of a what-if by click and key", async () => {
@@ -328,7 +328,7 @@ it("from the disk, an algorithm gives the traces of the command line, and no cod
   const ended = new Promise((resolve) => page.workers()[0]!.once("close", resolve));
   await algorithm.button("Cancel").click();
   await ended;
-  await algorithm.sees("The picture is that of an earlier run.");
+  await algorithm.sees("The diagram shows an earlier run.");
   await algorithm.paste(counter('fetch("index.html");'));
   await algorithm.note().getByText("fetch").waitFor();
   const folder = new URL(".", onDisk).href;

@@ -13,7 +13,7 @@ const segments = [segmentOf(1, 1, 40, 4_000)];
 const broken = (position: number) => recordOf(position, { problem: "Not what was written." });
 
 describe("a node's storage in words", () => {
-  it("tells what is durable and what is only written", () => {
+  it("tells what is durable and what is not flushed", () => {
     expect(describeDurable(storageOf(segments))).toBe("Every record is flushed, and survives a power cut.");
     const behind = storageOf(segments, { durable: 37 });
     expect(describeDurable(behind)).toContain("Records 38 to 40 are not flushed.");
@@ -59,7 +59,7 @@ describe("a node's storage in words", () => {
   it("tells what the sign of a record says", () => {
     const view = storageOf(segments, { durable: 37 });
     expect(describeState(view, recordOf(3))).toBe("durable");
-    expect(describeState(view, recordOf(38, { ordinal: 1 }))).toBe("only written");
+    expect(describeState(view, recordOf(38, { ordinal: 1 }))).toBe("not flushed");
     expect(describeState(storageOf(segments, { durable: null }), recordOf(3))).toBe("perhaps durable");
     expect(describeState(view, recordOf(5, { type: "damaged", problem: "Not sound." }))).toBe("Not sound.");
   });

@@ -68,7 +68,7 @@ it("marks nothing of a log that was replaced or renumbered", () => {
   expect(places(sessionOf(...before, "wipe"))).toEqual([]);
   expect(places(sessionOf(...before, "wipe", emptied))).toEqual(["0: disk wiped, and restarted"]);
   expect(places(sessionOf(...before, "old-disk", replaying(1, 4)))).toEqual([
-    "4: old disk put back, and restarted",
+    "4: backup restored, and restarted",
   ]);
   expect(places(sessionOf(...before, { ...replaying(1, 4), damage: { mode: "salvage" } }))).toEqual([]);
   expect(places(sessionOf(...before, replaying(1, 1)))).toEqual(["1: killed here, and restarted"]);

@@ -51,11 +51,11 @@ const openRecord = async (position: number) => {
 const focused = () => page.evaluate(() => document.activeElement?.textContent ?? "");
 
 describe("the log of a node", () => {
-  it("is shown at its end, and what is durable is told from what is only written", async () => {
+  it("is shown at its end, and what is durable is told from what is not flushed", async () => {
     await open("records=5000&behind");
     await page.getByText("4901 to 5000 of 5000").waitFor();
     await page.getByText("Records 4989 to 5000 are not flushed.").waitFor();
-    await button(/^5000 .*, only written$/).waitFor();
+    await button(/^5000 .*, not flushed$/).waitFor();
     await page.getByText(/^1–4000 Snapshot .* 4012$/).waitFor();
     await button(/^4988 .*, durable$/).waitFor();
     await page.getByText("A start of node-1 loads one snapshot, and replays records 4001 to 5000.").waitFor();
@@ -87,7 +87,7 @@ describe("the log of a node", () => {
     await page.getByText("99901 to 100000 of 100000").waitFor();
     expect(await page.locator("[data-record]").count()).toBe(100);
     await page.getByRole("radio", { name: "Files" }).click();
-    await button("Show the records at a place of the log").click({ position: { x: 400, y: 5 } });
+    await button("Show the records at a position in the log").click({ position: { x: 400, y: 5 } });
     await page.getByText(/^[34]\d{4} to [34]\d{4} of 100000$/).waitFor();
     await button("Older records").click();
     await page.getByText(/^[34]\d{4} to [34]\d{4} of 100000$/).waitFor();

@@ -167,7 +167,7 @@ describe("a node's storage in the window", () => {
     await restartIn("Strict", "Restart");
     const refusal = storage().getByRole("alert");
     await refusal.getByText(/The transaction log is damaged/).waitFor();
-    await refusal.getByText(/put an old copy of its directory back/).waitFor();
+    await refusal.getByText(/restore a backup of its data directory/).waitFor();
     await expect.poll(() => status("node-2")).toBe("failed");
     await storage()
       .getByRole("button", { name: /^Undo and put log\// })
@@ -258,11 +258,11 @@ describe("a node's storage in the window", () => {
     await running.call("data.put", { node: "node-1", key: "city", value: "Bern", w: 3 });
     await showStorage("node-2");
     await record("city").first().waitFor();
-    await part("Copies of its directory").getByRole("button", { name: "Keep a copy now" }).click();
-    await part("Copies of its directory").getByRole("listitem").waitFor();
+    await part("Backups of its data directory").getByRole("button", { name: "Back up now" }).click();
+    await part("Backups of its data directory").getByRole("listitem").waitFor();
     await running.call("data.put", { node: "node-1", key: "lake", value: "Thun", w: 3 });
     await record("lake").first().waitFor();
-    await part("Copies of its directory").getByRole("button", { name: "Put back" }).click();
+    await part("Backups of its data directory").getByRole("button", { name: "Restore" }).click();
     await storage().getByText("Read from its files: node-2 is killed.").waitFor();
     await expect.poll(() => record("lake").count()).toBe(0);
     await record("city").first().waitFor();

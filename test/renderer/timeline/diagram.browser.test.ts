@@ -394,7 +394,7 @@ describe("the diagram in a browser", () => {
     const page = await open("session=empty&live=1");
     const lesson = page.getByText("Nothing has happened yet");
     await lesson.waitFor();
-    await expect.poll(() => page.locator("[aria-label=Signs] li").count()).toBe(7);
+    await expect.poll(() => page.locator("[aria-label=Symbols] li").count()).toBe(7);
     await page.evaluate(() => window.harness.stream(200, 0.2));
     await lesson.waitFor({ state: "detached" });
     await page.close();

@@ -14,11 +14,11 @@ it("names the heartbeats in the legend and the export, and offers the level that
   const meta = { name: "servers", createdAt: 0, recordedBy: "test" };
   const recording = { meta, events: staleRead().run.events, annotations: noAnnotations, source: null };
   await dropFile(page, "servers.html", Buffer.from([...pageOf(recording, {}, rendererDir)].join("")));
-  await page.getByText("Recorded session").waitFor();
+  await page.getByText("Saved recording").waitFor();
   await real.idle();
   await real.showDetail("messages");
   expect.soft(await page.getByLabel("Detail", { exact: true }).textContent()).toContain("everything");
-  expect.soft(await page.getByLabel("Signs").first().textContent()).toContain("heartbeats");
+  expect.soft(await page.getByLabel("Symbols").first().textContent()).toContain("heartbeats");
   await page.getByRole("button", { name: "Export", exact: true }).click();
   await page.getByRole("menuitem", { name: "Web page…" }).click();
   expect(await page.getByRole("dialog").innerText()).toContain("Include heartbeats");

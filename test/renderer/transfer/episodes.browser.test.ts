@@ -48,7 +48,7 @@ it("exports the ticked rows, a row alone as Mermaid, and a page that opens on it
   const preview = dialog().getByRole("region", { name: "Preview" });
   await preview.getByText("What came of it").waitFor();
   for (const name of ["Summary", conflict]) await dialog().getByRole("checkbox", { name }).press("Space");
-  await preview.getByText("Tick at least one row.").waitFor();
+  await preview.getByText("Select at least one row.").waitFor();
   expect(await submit().isDisabled()).toBe(true);
   for (const name of ["write cart", conflict]) await dialog().getByRole("checkbox", { name }).check();
   await preview.getByText("the node's value of seat:12A").waitFor();

@@ -60,7 +60,7 @@ it("a dropped session becomes a page that opens from the disk with selection and
   const recording = stormRecording();
   await writeRecording(join(dir, "storm.lightcone"), recording, report);
   await drop("storm.lightcone", readFileSync(join(dir, "storm.lightcone")));
-  await real.page.getByText("Recorded session").waitFor();
+  await real.page.getByText("Saved recording").waitFor();
   await real.idle();
   const noted = recording.annotations.notes[0]!.event!;
   await real.search().fill(`event:${noted}`);

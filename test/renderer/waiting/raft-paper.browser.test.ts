@@ -71,7 +71,7 @@ async function begin(): Promise<void> {
   await real.command("New cluster");
   const dialog = page.getByRole("dialog", { name: "New cluster" });
   await dialog.getByLabel("Nodes", { exact: true }).fill("5");
-  for (const [label, value] of Object.entries({ "N, copies": "3", "R, to read": "2", "W, to write": "2" }))
+  for (const [label, value] of Object.entries({ "N, replicas": "3", "R, to read": "2", "W, to write": "2" }))
     await dialog.getByLabel(label).fill(value);
   await dialog.getByLabel("Consistency").selectOption("paper");
   await real.button("Start the cluster").click();

@@ -54,7 +54,7 @@ it("follows the tutorial to both of its endings, and opens its saved file by han
   const file = await savedScenario();
 
   await real.button("Show the first run").click();
-  await page.getByText("Recorded session").waitFor();
+  await page.getByText("Saved recording").waitFor();
   await atStep(page, 7, 7);
   await holdingsOf(page, "node-1").getByText("milk").waitFor();
   expect(await labelOf(page, "stopped").count()).toBe(0);

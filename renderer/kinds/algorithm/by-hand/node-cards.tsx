@@ -62,7 +62,7 @@ function NodeCard({ run, choices }: { readonly run: HandRun; readonly choices: N
   ) : (
     <>
       {actions.length > 0 && <NodeActions {...choices} />}
-      {inbox.length + timers.length === 0 && <Quiet>Nothing waits for {node}.</Quiet>}
+      {inbox.length + timers.length === 0 && <Quiet>Nothing is pending for {node}.</Quiet>}
     </>
   );
   return (

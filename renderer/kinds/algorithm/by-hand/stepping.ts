@@ -89,7 +89,7 @@ export function replaceSteps(changes: Partial<HandStore>, lostCount: number): vo
     showToast({
       level: "info",
       text: `${plural(lostCount, "step")} were removed.`,
-      action: { label: "Bring them back", run: () => playWith({ steps, position, holdsAll, exact }) },
+      action: { label: "Restore them", run: () => playWith({ steps, position, holdsAll, exact }) },
     });
 }
 

@@ -23,7 +23,7 @@ export function Moves() {
           Forward
         </Button>
       </Tooltip>
-      <Tooltip text="Restart the nodes, let messages and timers go by themselves, and judge the end">
+      <Tooltip text="Restart the nodes, deliver messages and fire timers automatically, and check the final state">
         <Button icon={FastForward} disabled={isOver} onClick={() => runCommand("hand.run")}>
           Let it run
         </Button>

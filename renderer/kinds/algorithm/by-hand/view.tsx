@@ -92,7 +92,7 @@ export function HandView({ inspector }: { readonly inspector?: ReactNode }) {
   }, [run]);
   useEffect(() => registerCommands(handCommands), []);
   if (run === null)
-    return <EmptyState title="The run will appear here">It needs code without a mistake.</EmptyState>;
+    return <EmptyState title="The run will appear here">Correct the mistake in the code first.</EmptyState>;
   return (
     <div className={styles["hand"]} data-part="hand" data-old={isOld} data-idle={!isPending}>
       <Properties run={run} />

@@ -49,7 +49,7 @@ function openShipped({ name, lesson }: AlgorithmWish & { kind: "shipped" }): voi
     useAlgorithmDoor.setState({ slot: useAlgorithm.getState().opened?.slot ?? null });
     return showToast({
       level: "error",
-      text: `Lightcone has no algorithm “${name}”. The menu Open lists those that it has.`,
+      text: `Lightcone has no algorithm “${name}”. The Open menu lists the available algorithms.`,
     });
   }
   const { text } = draftIn(name) ?? { text: plain(shipped) };
@@ -128,7 +128,7 @@ export function resetDraft(): void {
   keepAsEarlier(opened);
   editText(opened.shipped!);
   void check();
-  showToast({ level: "info", text: "Your edited code is kept. The menu Open lists it." });
+  showToast({ level: "info", text: "Your edited code is kept. The Open menu lists it." });
 }
 
 labStore.subscribe(({ lab }, before) => {

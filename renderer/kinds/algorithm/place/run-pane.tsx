@@ -30,7 +30,7 @@ function Agreement({ file }: { readonly file: string }) {
       }
     >
       {isSite
-        ? "It is code, which would run in your browser, apart from this page and without a network."
+        ? "It is code, which would run in your browser, isolated from this page and from the network."
         : "It is code, which would run on the lab’s computer with all your rights."}{" "}
       Read it first, and run it only if you trust it.
     </EmptyState>
@@ -50,7 +50,7 @@ function MistakeBar() {
             Line {mistake.line}
           </button>
         )}{" "}
-        {mistake?.text} {hasOldPicture && <b>The picture is that of an earlier run.</b>}
+        {mistake?.text} {hasOldPicture && <b>The diagram shows an earlier run.</b>}
       </p>
     </div>
   );
@@ -89,7 +89,7 @@ export function RunPane(parts: LabParts) {
           title="No algorithm is open"
           action={<Button onClick={() => runCommand("algorithm.open")}>Open a file…</Button>}
         >
-          The menu Open has those that come with Lightcone.
+          The Open menu lists the built-in algorithms.
         </EmptyState>
       ) : isAgreed ? (
         <>

@@ -62,7 +62,7 @@ function Row(props: {
           {node}
         </button>
         {hasRing && (
-          <span className={styles["role"]}>{owner === -1 ? "no owner" : `owner ${owner + 1}`}</span>
+          <span className={styles["role"]}>{owner === -1 ? "not an owner" : `owner ${owner + 1}`}</span>
         )}
         {isHalted(status) && <span className={styles["down"]}>✕ {status}</span>}
       </th>
@@ -94,7 +94,7 @@ function Numbers(props: { readonly keyName: string; readonly dot: string; readon
   const { keyName, dot, stored } = props;
   const text = useLab(({ eventLog, cursor }) => {
     const stamp = stampStored(eventLog.event(stored));
-    return stamp === null ? numbersAt(eventLog, asKey(keyName), cursor)(dot) : `stamp ${stamp}`;
+    return stamp === null ? numbersAt(eventLog, asKey(keyName), cursor)(dot) : `timestamp ${stamp}`;
   });
   return text !== null && <span className={styles["when"]}>{text}</span>;
 }

@@ -27,7 +27,7 @@ export function KeyPanel() {
     return (
       <EmptyState
         icon={KeyRound}
-        title="One key on all its replicas appears here"
+        title="The replicas of a key appear here"
         action={mayWrite && <Button onClick={() => openRequest("put")}>Write a value…</Button>}
       >
         Once a key is written or chosen, its versions are shown replica by replica.
@@ -49,7 +49,7 @@ function KeyTitle({ keyName }: { readonly keyName: string }) {
     <header className={styles["bar"]}>
       <h3>{keyName}</h3>
       <span className={styles["quiet"]}>
-        {hasCursor ? "at the moment looked at" : isLive ? "now" : "at the end of the recording"}
+        {hasCursor ? "at the time cursor" : isLive ? "now" : "at the end of the recording"}
       </span>
     </header>
   );
@@ -89,7 +89,7 @@ function Replicas({ model, keyName }: { readonly model: SessionModel; readonly k
       <div className={styles["column"]}>
         {strategy !== "siblings" && (
           <p className={styles["hint"]}>
-            Concurrent versions of this key become one: its conflict strategy is{" "}
+            Concurrent versions of this key are resolved to one: its conflict strategy is{" "}
             {strategy.replaceAll("-", " ")}.
           </p>
         )}
@@ -121,8 +121,8 @@ const siblingsOf = ({ newest, writes }: KeyCopies) => newest.filter((dot) => wri
 function Hints({ model, copies }: { readonly model: SessionModel; readonly copies: KeyCopies }) {
   if (copies.hints.length === 0) return null;
   return (
-    <section aria-label="Hints on their way">
-      <h3 className={styles["title"]}>Hints on their way</h3>
+    <section aria-label="Pending hints">
+      <h3 className={styles["title"]}>Pending hints</h3>
       <ul className={styles["list"]}>
         {copies.hints.map(({ holder, target, dots, since, event }) => (
           <li key={`${holder} ${target}`}>

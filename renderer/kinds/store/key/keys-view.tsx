@@ -33,7 +33,7 @@ export function KeysView() {
       >
         {isLive
           ? hasDots &&
-            "For a conflict, cut the network, write one key on both sides, and heal: both values stay."
+            "For a conflict, partition the network, write one key on both sides, and heal: both values stay."
           : "No key was written or read by this moment of the recording."}
       </EmptyState>
     );

@@ -38,7 +38,7 @@ export function StrongCopies(props: { readonly model: SessionModel; readonly key
   return (
     <div className={styles["columns"]}>
       <div className={styles["column"]}>
-        <table className={styles["table"]} aria-label={`Strong copies of ${keyName}`}>
+        <table className={styles["table"]} aria-label={`Strong replicas of ${keyName}`}>
           <TableHead titles={["Node", "Strong version", "State"]} />
           <tbody>
             {group.members.map((member) => {

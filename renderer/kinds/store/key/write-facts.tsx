@@ -36,7 +36,7 @@ export function WriteFacts({
   if (stamp === null && replaced.length + unseen.length === 0) return null;
   return (
     <dl className={styles["fields"]}>
-      {stamp !== null && <Fact name="stamp">{stamp} UTC</Fact>}
+      {stamp !== null && <Fact name="timestamp">{stamp} UTC</Fact>}
       {replaced.length > 0 && (
         <Fact name={coordinator === null ? "had seen, and replaces" : `replaces on ${coordinator}`}>
           {valuesOf(replaced)}

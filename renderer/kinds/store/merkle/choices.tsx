@@ -153,7 +153,7 @@ function Exchanges({ focus, now, onChoose }: Props) {
     <section aria-label="Comparisons">
       <p className={styles["title"]}>Comparisons</p>
       {recent.length > 0 && (
-        <Toggle label="Only those that found something" checked={onlyFound} onChange={setOnlyFound} />
+        <Toggle label="Only those that found differences" checked={onlyFound} onChange={setOnlyFound} />
       )}
       <ul>
         {listed.map((exchange) => (

@@ -41,7 +41,7 @@ function describeContent({ kind, from, to, hashes: count, send }: ExchangeMessag
     case "COMPARE":
       if (level === 0) return `${from} sends ${to} one hash over all their shared keys.`;
       if (level === 1) return `${from} sends the root hash of each range, ${plural(count, "range")}.`;
-      return `${from} opens what differs: ${plural(count, "hash", "hashes")} of level ${level}.`;
+      return `${from} expands the subtrees that differ: ${plural(count, "hash", "hashes")} of level ${level}.`;
     case "COMPARED":
       if (count === 0 && level === 0) return `${from} responds: its hash is the same, so no key differs.`;
       if (count === 0) return `${from} responds: these hashes are the same now.`;
@@ -60,7 +60,7 @@ function describeContent({ kind, from, to, hashes: count, send }: ExchangeMessag
     case "REPAIRED":
       return keys === 0
         ? `${from} has merged and stored them.`
-        : `${from} has merged them, and sends back ${plural(keys, "key")} of which it knew more.`;
+        : `${from} has merged them, and sends back ${plural(keys, "key")} for which it has other versions.`;
     case "DECLINE":
       if (detailOf(send, "DECLINE").reason === "durability")
         return `${from} declines: its log is less durable than that of ${to}.`;
@@ -68,7 +68,7 @@ function describeContent({ kind, from, to, hashes: count, send }: ExchangeMessag
     case "OFFER":
       return `${from} offers keys that it holds and ${to} owns.`;
     case "WANTED":
-      return `${from} asks for those of which it lacks a write.`;
+      return `${from} requests the keys for which it is missing a write.`;
     default:
       return `${from} sends ${kind} to ${to}.`;
   }

@@ -39,7 +39,7 @@ export function ExchangeSteps(props: {
       <IconButton icon={SkipBack} label="First message" disabled={count <= 1} onClick={() => go(1)} />
       <IconButton
         icon={StepBack}
-        label="Message before"
+        label="Previous message"
         disabled={count <= 1}
         onClick={() => go(count - 1)}
       />

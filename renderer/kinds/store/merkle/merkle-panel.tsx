@@ -90,8 +90,8 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
         {isEmpty ? (
           <EmptyState icon={GitCompareArrows} title="Do two replicas agree?">
             <p>
-              Two nodes compare trees of hashes to find the keys that differ. Their trees appear with the
-              first key.
+              Two nodes compare Merkle trees to find the keys that differ. Their trees appear with the first
+              key.
             </p>
           </EmptyState>
         ) : (
@@ -126,7 +126,7 @@ function NoPair({ model: { replication, nodes } }: { readonly model: SessionMode
       <p>
         {isSingle
           ? "Each key has only one replica here. Two can differ in a cluster with N of 2 or more."
-          : "The hash trees of two replicas appear here when two nodes own the same keys."}
+          : "The Merkle trees of two replicas appear here when two nodes own the same keys."}
       </p>
     </EmptyState>
   );

@@ -31,12 +31,12 @@ export function ReplicationFields(props: {
     <section className={styles["replication"]} aria-label="Replication">
       <Disclosure title="Replication">
         <Toggle
-          label="Sloppy quorum: stand-ins count for owners out of reach"
+          label="Sloppy quorum: fallback nodes count for unreachable owners"
           checked={fields.sloppy}
           onChange={(sloppy) => set({ sloppy })}
         />
         <Toggle
-          label="Hinted handoff: a stand-in keeps writes for an owner until it is back"
+          label="Hinted handoff: a fallback node keeps writes for an owner until it is back"
           checked={fields.hints}
           onChange={(hints) => set({ hints })}
         />
@@ -48,16 +48,16 @@ export function ReplicationFields(props: {
         <div className={styles["pair"]}>
           <SelectField
             label="Read repair"
-            hint="What to do when a read finds a copy out of date."
+            hint="What to do when a read finds a stale replica."
             value={fields.readRepair}
             onValue={(readRepair) => set({ readRepair })}
           >
             <option value="background">in the background</option>
-            <option value="blocking">before the answer</option>
+            <option value="blocking">before the response</option>
             <option value="off">off</option>
           </SelectField>
           <InputField
-            label="Anti-entropy every, s"
+            label="Anti-entropy interval, s"
             hint="0: only on command."
             inputMode="decimal"
             value={fields.antiEntropy}
@@ -79,7 +79,7 @@ function Strategies(props: {
     props.set({ conflicts: conflicts.map((each, at) => (at === index ? { ...each, ...part } : each)) });
   return (
     <fieldset className={styles["strategies"]}>
-      <legend>Conflict strategies by key prefix; siblings where none fits</legend>
+      <legend>Conflict strategies by key prefix; siblings if no prefix matches</legend>
       {conflicts.map(({ prefix, strategy }, index) => (
         <div key={index} className={styles["strategy"]}>
           <Input

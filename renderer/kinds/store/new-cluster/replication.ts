@@ -62,7 +62,7 @@ export function replicationProblem({
     return "Voters: a whole number from 1 to 9.";
   const seconds = Number(antiEntropy);
   if (antiEntropy.trim() === "" || !Number.isFinite(seconds) || seconds < 0)
-    return "Between two comparisons: a number of seconds, 0 for only on command.";
+    return "Anti-entropy interval: a number of seconds, 0 for only on command.";
   const prefixes = conflicts.map(({ prefix }) => prefix);
   const twice = prefixes.find((prefix, index) => prefixes.indexOf(prefix) !== index);
   return twice === undefined ? null : `The prefix “${twice}” has two strategies: keep one of them.`;
@@ -104,8 +104,9 @@ export function quorumHint(nodes: number, { n, r, w }: Quorum): string {
   const needed = Math.max(r, w);
   if (needed > nodes)
     return `${r > nodes ? "Reads" : "Writes"} wait for ${needed} replicas: with ${plural(nodes, "node")} they fail until you add more.`;
-  if (n > nodes) return `With ${plural(nodes, "node")} there are ${nodes} of ${n} copies until you add more.`;
+  if (n > nodes)
+    return `With ${plural(nodes, "node")} there are ${nodes} of ${n} replicas until you add more.`;
   return r + w > n
-    ? "R + W is larger than N: a read meets the last acknowledged write."
+    ? "R + W is larger than N: every read quorum overlaps the last acknowledged write."
     : "R + W is not larger than N: a read may miss an acknowledged write.";
 }

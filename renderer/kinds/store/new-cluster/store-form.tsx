@@ -18,7 +18,7 @@ import { ReplicationFields } from "./replication-fields.tsx";
 type Preset = (typeof presets)[number];
 
 const presetLabels: Record<Preset, string> = {
-  lab: "lab: fast, a killed node is dead for all in under 2 s",
+  lab: "lab: fast, a killed node is declared dead in under 2 s",
   lan: "lan: the timing of real clusters",
   classroom: "classroom: slow enough to watch",
 };
@@ -42,7 +42,7 @@ export function useStoreForms({ lab: running, nodes }: Chosen): { store: KindFor
     besideNodes: (["n", "r", "w"] as const).map((name) => (
       <InputField
         key={name}
-        label={{ n: "N, copies", r: "R, to read", w: "W, to write" }[name]}
+        label={{ n: "N, replicas", r: "R, to read", w: "W, to write" }[name]}
         inputMode="numeric"
         value={quorum[name]}
         onValue={(next) => setQuorum({ ...quorum, [name]: next })}

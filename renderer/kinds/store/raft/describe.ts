@@ -19,10 +19,10 @@ function describeLead({ leader, unheard }: RaftGroup, isManual: boolean): string
       ? isManual
         ? "Nobody leads until a node wins an election that you start."
         : "Nobody leads, so strong requests wait."
-      : "None of the nodes that the lab hears leads.";
+      : "No node that the lab can reach is the leader.";
   const { node, term } = leader;
   return unheard.includes(node)
-    ? `${node} led term ${term} when the lab last heard it.`
+    ? `${node} led term ${term} when the lab last reached it.`
     : `${node} leads term ${term}.`;
 }
 

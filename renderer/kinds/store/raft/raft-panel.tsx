@@ -45,7 +45,7 @@ export function RaftPanel({ isLarge = false }: { readonly isLarge?: boolean }) {
         title="Raft's leader, votes and logs appear here"
         action={isNow && isLarge && <FirstWrite />}
       >
-        Strong keys get one order through a log that a leader copies to a majority.{" "}
+        Writes to strong keys are ordered by a log that the leader replicates to a majority.{" "}
         {isNow ? "The first strong request starts the first election." : "No node ran Raft at this moment."}
       </EmptyState>
     );
@@ -89,7 +89,7 @@ function FirstWrite() {
   };
   return (
     <Button variant="primary" disabled={isBusy} problem={refusal} onClick={begin}>
-      {isBusy ? "The nodes are founding a group…" : "Write a strong key"}
+      {isBusy ? "The nodes are forming a Raft group…" : "Write a strong key"}
     </Button>
   );
 }
@@ -123,7 +123,7 @@ function Group(props: Shown) {
         .filter(({ violation }) => violation !== null)
         .map(({ node, violation }) => (
           <p key={node} role="alert" className={styles["violation"]}>
-            {node} found an invariant broken, and takes no part until it is restarted. {violation}
+            {node} detected an invariant violation, and takes no part until it is restarted. {violation}
           </p>
         ))}
       <MemberTable {...props} />

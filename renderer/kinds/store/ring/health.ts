@@ -37,7 +37,7 @@ export function healthOn(
 export function copiesWarning(nodes: number, n: number): string | null {
   if (n <= nodes) return null;
   const have = nodes === 1 ? "there is only 1 node" : `there are only ${nodes} nodes`;
-  return `Each key should have ${n} replicas, but ${have}: two replicas would lie on one node and be lost together, so only ${nodes} ${nodes === 1 ? "is" : "are"} kept.`;
+  return `Each key should have ${n} replicas, but ${have}: two replicas would be on the same node and be lost together, so only ${nodes} ${nodes === 1 ? "is" : "are"} kept.`;
 }
 
 export interface SideVerdict {

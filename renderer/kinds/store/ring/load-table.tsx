@@ -46,7 +46,7 @@ export function LoadTable({
         </tbody>
       </table>
       <p className={styles["hint"]}>
-        Any node receives requests from clients. The replicas of the key serve them.
+        Any node can receive requests from clients. The replicas of the key serve them.
       </p>
     </>
   );

@@ -48,8 +48,8 @@ export function SnapshotsDialog(): ReactNode {
     >
       {list?.length === 0 ? (
         <EmptyState icon={Camera} title="No snapshots yet">
-          A snapshot saves the data of all nodes while they serve. Each node cuts at its own moment, so the
-          timeline shows a bent line. Slow motion makes the bend easy to see.
+          A snapshot saves the data of all nodes while they serve. Each node records its state at a different
+          moment, so the cut is a bent line on the timeline. Slow motion makes the bend easy to see.
         </EmptyState>
       ) : (
         <ul>

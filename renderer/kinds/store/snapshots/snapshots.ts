@@ -78,7 +78,7 @@ export const take = (): Promise<void> =>
 export const verify = (id: string): Promise<void> =>
   work(`Verifying snapshot ${id}…`, async (lab) => {
     await lab.call("snapshot.verify", { id });
-    return `Snapshot ${id} is sound: every part has the hash that its manifest names.`;
+    return `Snapshot ${id} is intact: every part matches the hash in its manifest.`;
   });
 
 export const collect = (id: string): Promise<void> =>
@@ -102,7 +102,7 @@ export async function remove({ id, folder }: SnapshotSummary): Promise<void> {
   if (!(await confirm({ title: `Delete snapshot ${id}?`, text, confirm: "Delete" }))) return;
   await work(`Deleting snapshot ${id}…`, async (lab) => {
     const { unreachable } = await lab.call("snapshot.delete", { id });
-    const rest = unreachable.length === 0 ? "" : `, except on ${listed(unreachable)}, which did not answer`;
+    const rest = unreachable.length === 0 ? "" : `, except on ${listed(unreachable)}, which did not respond`;
     return `Snapshot ${id} is deleted${rest}.`;
   });
 }

@@ -17,9 +17,9 @@ import styles from "./speed.module.css";
 export const speedCommand: WindowCommand = {
   id: "speed",
   needsInstall: true,
-  title: "Measure one node against several…",
+  title: "Benchmark cluster sizes…",
   group: "Cluster",
-  keywords: "benchmark latency throughput chart",
+  keywords: "measure one node against several latency throughput chart",
   live: true,
   refusal: ({ lab }) => refusalOf(lab, ["speed.start"]),
   run: (state) => state.openOverlay("store.speed"),
@@ -43,7 +43,7 @@ export function SpeedDialog() {
     </Button>
   );
   return (
-    <Dialog title="One node against several" size="large" onClose={closeOverlay} actions={button}>
+    <Dialog title="Benchmark of cluster sizes" size="large" onClose={closeOverlay} actions={button}>
       <div className={styles["speed"]}>
         <p>{speedSetting}</p>
         <Chart nodes={nodes} rows={rows} />
@@ -56,7 +56,7 @@ export function SpeedDialog() {
         )}
         <output data-status={status}>
           {words ??
-            "It starts clusters of its own, at real speed, and takes about a minute. Other work on this machine makes the figures worse."}
+            "It starts clusters of its own, at real speed, and takes about a minute. Other work on this machine makes the measurements worse."}
         </output>
       </div>
     </Dialog>

@@ -65,7 +65,7 @@ describe("a program in the window", () => {
     await form.getByLabel("Body").fill('{"type": "who"}');
     await form.getByLabel("To node").selectOption("n1");
     await button("Send").click();
-    await form.getByText(/n1 answered who: .*"name":"n1"/).waitFor();
+    await form.getByText(/n1 responded to who: .*"name":"n1"/).waitFor();
 
     await real.running.call("cluster.new", { kind: "register", nodes: 2 });
     await page.reload();
@@ -84,7 +84,7 @@ describe("a program in the window", () => {
     await real.command("Isolate n1");
     await inBar("Broadcast").click();
     await item("n0").click();
-    await sees("n0 answered broadcast 0: ok");
+    await sees("n0 responded to broadcast 0: ok");
     await panel("requests").getByText("broadcast 0").waitFor();
     await panel("stderr").getByText("n1 did not answer broadcast").first().waitFor();
 
@@ -95,7 +95,7 @@ describe("a program in the window", () => {
     await page.keyboard.press("ControlOrMeta+Z");
     await expect.poll(() => panel("inspector").innerText()).toMatch(/Received\s+1/);
     await real.command("Read at n1");
-    await sees("n1 answered read: [0]");
+    await sees("n1 responded to read: [0]");
 
     await inBar("Kill").click();
     await panel("inspector").getByText("A restart begins with an empty memory.").waitFor();

@@ -14,7 +14,7 @@ it("has a bypass in the caption, unless two nodes lead", () => {
   const run = new SystemRun();
   expect(captionOf(run)).toBeNull();
   run.local("B", "misbehaved", { kind: "bypass", text: "B dials C directly." });
-  expect(captionOf(run)).toBe("Cuts miss some traffic of B");
+  expect(captionOf(run)).toBe("Partitions miss some traffic of B");
   run.role("C", "leader");
   expect(captionOf(run)).toBe("A and C both say they are leader");
 });

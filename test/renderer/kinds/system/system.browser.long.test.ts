@@ -104,16 +104,16 @@ describe("real servers in the window", () => {
     await form.getByLabel("Operation").selectOption("do");
     await form.getByLabel("Value").fill("return 6 * 7");
     await page.keyboard.press("Enter");
-    await form.getByText(/A answered do .*: 42/).waitFor();
+    await form.getByText(/A responded to do .*: 42/).waitFor();
     await page.keyboard.press("Escape");
 
     await panel("inspector").getByText("Your own client", { exact: true }).click();
     await button("Copy the main address of A").click();
     const address = await page.evaluate<string>("navigator.clipboard.readText()");
     await page.getByLabel("Its location").selectOption("At B");
-    await sees("It shares the cuts of B.");
+    await sees("Partitions affect it as they do B.");
     await real.command("Isolate B");
-    await sees("A ↔ B cut");
+    await sees("A ↔ B blocked");
     const held = fetch(`http://${address}`, { method: "POST", body: "return 1" }).then(
       () => "answered",
       () => "reset",

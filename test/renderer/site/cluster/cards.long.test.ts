@@ -20,7 +20,7 @@ it("plays the three cards to their ends", async () => {
     ends.push(await card.innerText());
     await next.click();
   }
-  expect(ends[0]).toContain("answered “tea”");
+  expect(ends[0]).toContain("returned “tea”");
   expect(ends[1]).toMatch(/“noon” and “six”|“six” and “noon”/);
-  expect(ends[2]).toContain("answered “goodbye”");
+  expect(ends[2]).toContain("returned “goodbye”");
 });

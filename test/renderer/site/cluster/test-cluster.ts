@@ -136,7 +136,7 @@ export function testCluster(visits: Visits): void {
     await page.getByRole("button", { name: "Add a third side" }).click();
     const third = page.getByRole("group", { name: "Put on a third side" });
     for (const name of ["node-4", "node-5"]) await third.getByRole("checkbox", { name }).check();
-    await page.getByRole("button", { name: "Cut into three sides" }).click();
+    await page.getByRole("button", { name: "Partition into three sides" }).click();
     await expect
       .poll(() => page.evaluate("JSON.stringify(window.__lightcone.lab().partition)"))
       .toContain('[["node-1","node-2","node-3"],["node-6","node-7"],["node-4","node-5"]]');

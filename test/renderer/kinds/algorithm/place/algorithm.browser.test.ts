@@ -152,7 +152,7 @@ it("runs a file again when it is saved, keeps no recording of that, and restarts
   const good = await place.trace();
   writeFileSync(path, counter("n.state.count +=;"));
   await place.button("Line 9").waitFor();
-  await place.sees("The picture is that of an earlier run.");
+  await place.sees("The diagram shows an earlier run.");
   expect(await place.trace()).toBe(good);
   rmSync(path);
   await place.sees("there is no such file");

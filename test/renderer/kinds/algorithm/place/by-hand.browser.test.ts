@@ -105,7 +105,7 @@ it("is used by keys alone, also in lecture mode", async () => {
     "3 drop PREPARE A → B",
     "4 deliver PREPARE A → B",
   ]);
-  await click(real.page, "Bring them back");
+  await click(real.page, "Restore them");
   expect(await steps().getByRole("button").count()).toBe(1 + forgetfulAcceptor.length);
 });
 

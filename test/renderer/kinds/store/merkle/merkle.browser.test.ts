@@ -73,7 +73,7 @@ describe("the Merkle diff", () => {
   });
 
   it("keeps long siblings apart and whole, and leads to the other keys that differ", async () => {
-    const { running, page, button, panel } = real;
+    const { running, page, panel } = real;
     const key = "customer/4711/shipping-address";
     await running.call("partition.make", { kind: "isolate", node: "node-3" });
     await running.call("data.put", { node: "node-1", key: "seat:12A", value: "sold" });
@@ -95,7 +95,7 @@ describe("the Merkle diff", () => {
     ).toBe(false);
     await real.page.getByRole("button", { name: /^In the cluster, \d+ keys? differ/ }).click();
     await page.getByRole("menuitem", { name: "seat:12A" }).click();
-    await panel("cluster").getByText("Copies of seat:12A").waitFor();
+    await panel("cluster").getByText("Replicas of seat:12A").waitFor();
     await view().getByText("3: nothing").waitFor();
   });
 });

@@ -15,7 +15,7 @@ it("refuses of a new cluster what the lab refuses, and nothing else", () => {
 it("says what follows from a quorum", () => {
   expect(quorumHint(5, quorum(3, 2, 2))).toMatch(/^R \+ W is larger/);
   expect(quorumHint(5, quorum(3, 1, 1))).toMatch(/may miss an acknowledged write/);
-  expect(quorumHint(2, quorum(3, 2, 2))).toBe("With 2 nodes there are 2 of 3 copies until you add more.");
+  expect(quorumHint(2, quorum(3, 2, 2))).toBe("With 2 nodes there are 2 of 3 replicas until you add more.");
   expect(quorumHint(1, quorum(3, 1, 2))).toBe(
     "Writes wait for 2 replicas: with 1 node they fail until you add more.",
   );

@@ -30,10 +30,10 @@ it("gives no crown in the cluster view to a leader that the lab has lost", () =>
 
 it("does not say that a node still leads when the lab has lost it", () => {
   expect(saidWithoutLeader(watched.eventLog.last)).toContain(
-    `${node} led term ${term} when the lab last heard it.`,
+    `${node} led term ${term} when the lab last reached it.`,
   );
 });
 
 it("does not say that nobody leads when the lab has never heard the leader", () => {
-  expect(saidWithoutLeader(joined)).toContain("None of the nodes that the lab hears leads.");
+  expect(saidWithoutLeader(joined)).toContain("No node that the lab can reach is the leader.");
 });

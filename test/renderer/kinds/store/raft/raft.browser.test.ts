@@ -47,7 +47,7 @@ describe("Raft in the window", () => {
 
     await real.openView("raft");
     await page.getByRole("button", { name: "committed and applied: put user:1 = ann" }).first().click();
-    await panel("inspector").getByText("The way of its request").click();
+    await panel("inspector").getByText("Request path").click();
     await panel("inspector")
       .getByText(/Done after .* committed it as entry/)
       .waitFor();

@@ -19,7 +19,7 @@ describe("ring and cluster", () => {
 
     await running.call("partition.make", { kind: "isolate", node: "node-3" });
     await running.call("data.put", { node: "node-1", key: "cart", value: "milk" });
-    await panel("cluster").getByText("Copies of cart · node-3 cut off").waitFor();
+    await panel("cluster").getByText("Replicas of cart · node-3 cut off").waitFor();
     await expect.poll(() => drawn("cluster", "milk").count()).toBe(2);
     expect(await drawn("cluster", "bread").count()).toBe(1);
     expect(await panel("cluster").locator("[data-link]").count()).toBe(1);
@@ -97,7 +97,7 @@ describe("ring and cluster", () => {
       kind: "custom",
       groups: [["node-1", "node-2"], ["node-3"], ["node-4"]],
     });
-    await panel("cluster").getByText("cut into 3 sides").waitFor();
+    await panel("cluster").getByText("3-way partition").waitFor();
     await running.call("node.remove", { node: "node-4" });
     await panel("ring")
       .locator("figcaption")

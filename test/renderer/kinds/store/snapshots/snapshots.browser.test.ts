@@ -24,7 +24,7 @@ it("takes and collects a snapshot, restores it into a smaller cluster, and undoe
   await button("Collect").click();
   await said(/All parts are in/);
   await button("Verify").click();
-  await said(/is sound/);
+  await said(/is intact/);
   await button("Show the cut").click();
 
   await running.call("cluster.new", { nodes: 2, preset: "lab" });
