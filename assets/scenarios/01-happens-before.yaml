@@ -10,7 +10,7 @@ right: Neither happened before the other
 answer: No chain of messages leads from e to B's send, or back. So the two are concurrent.
 about: >
   Follow the lanes and arrows forwards: an event may have influenced whatever you can reach from it. It cannot have
-  influenced anything else, whatever the wall clocks say. A vector clock is the shortest stamp that
+  influenced anything else, whatever the wall clocks say. A vector clock is the smallest timestamp that
   tells the two cases apart.
 cluster:
   nodes: [A, B, C]
@@ -61,10 +61,10 @@ proof:
         d: send
         e: { note: "earlier, but no message tells B" }
 why:
-  - caption: The past of B's send has all that B can know by then. Event a is in that past, through m1.
+  - caption: The causal past of B's send is all that B can know by then. Event a is in it, through m1.
     look: [a, d]
     picture: { diagram: { cone: d, concurrent: [a, d], say: { d: send } } }
-  - caption: "Vector clocks show it too: e is ahead in the entry of C, and the send of m2 in those of A and B."
+  - caption: "Vector clocks show it too: e has the greater entry for C, and B's send has greater entries for A and B."
     look: [e, d]
     picture: { diagram: { clocks: vector } }
 changes:

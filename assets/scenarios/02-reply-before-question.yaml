@@ -19,7 +19,7 @@ steps:
   - do:
       - rule: { do: hold, message: BROADCAST, from: A, to: C, name: slow link }
       - broadcast: { node: A, text: Lunch at noon? }
-    caption: A asks everybody. B gets the question, and the copy for C is slow.
+    caption: A asks everybody. B gets the question, but the message to C is slow.
     look: [question]
   - when: { event: { node: B, name: delivered, text: Lunch at noon? } }
     do: { broadcast: { node: B, text: Yes! } }

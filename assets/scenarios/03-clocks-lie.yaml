@@ -7,13 +7,13 @@ setting: >
   Two nodes chat, and no link is slow. Each stamps its messages with its own wall clock. The clock of B is five
   seconds behind.
 predict: A asks, and B replies at once. Sorted by their timestamps, which message comes first?
-choices: [The reply, The question, They have the same stamp]
+choices: [The reply, The question, They have the same timestamp]
 right: The reply
-answer: The reply has the earlier stamp, because the clock of B is behind.
+answer: The reply has the earlier timestamp, because B's clock is behind.
 about: >
-  A list that is sorted by time can show an effect before its cause, whenever clocks differ by more than a message
-  takes. Logical clocks are not fooled, because they do not look at the wall: they count events, and every message
-  carries the count along.
+  A list that is sorted by time can show an effect before its cause, whenever the clock skew is greater than the latency
+  of a message. Logical clocks are not fooled, because they do not use physical time: they count events, and every
+  message carries the count along.
 cluster:
   nodes: [A, B]
 steps:

@@ -10,9 +10,8 @@ choices: ["Yes, its number is smaller", The numbers cannot tell, "No, b happened
 right: The numbers cannot tell
 answer: Event a has the smaller number, and yet the two are concurrent.
 about: >
-  If a happened before b, then L(a) < L(b). The other way round, Lamport's clock says nothing: a number can be smaller
-  just because its node has done less. A vector clock keeps one number for each node, so it can also say that two
-  events have nothing to do with each other.
+  If a happened before b, then L(a) < L(b). The converse does not hold: a number can be smaller just because its node
+  has done less. A vector clock keeps one number for each node, so it can also say that two events are concurrent.
 cluster:
   nodes: [A, B]
 steps:
@@ -45,11 +44,11 @@ proof:
         a: { note: smaller number }
         b: { note: "larger, but no message from A" }
 why:
-  - caption: "Vector clocks can tell: a is ahead in A's entry, and b is ahead in B's."
+  - caption: "Vector clocks can tell: a has the greater entry for A, and b has the greater entry for B."
     look: [a, b]
     picture: { diagram: { clocks: vector, concurrent: [a, b] } }
 changes:
-  - instead: "The nodes never speak: L(a) < L(b), but a and b are concurrent"
+  - instead: "No message is sent: L(a) < L(b), but a and b are concurrent"
     what: "A sends a message to B: L(a) < L(b), and a happened before b"
     set:
       steps.2.do: [{ local: { node: B, text: x } }, { tell: { node: A, to: B, text: m } }]

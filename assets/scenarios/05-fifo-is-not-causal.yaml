@@ -21,7 +21,7 @@ steps:
       - rule: { do: hold, message: BROADCAST, from: A, to: C, name: slow link }
       - broadcast: { node: A, text: Lost my cat, order: fifo }
       - broadcast: { node: A, text: Found it, order: fifo }
-    caption: A posts twice. B gets both posts, and the copies for C are slow.
+    caption: A posts twice. B gets both posts, but the messages to C are slow.
     look: [first post, second post]
   - when: { event: { node: B, name: delivered, text: Found it } }
     do: { broadcast: { node: B, text: Great!, order: fifo } }

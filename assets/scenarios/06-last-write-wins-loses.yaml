@@ -2,11 +2,11 @@
 name: Last write wins
 aliases: [Last write wins loses a write]
 lesson: 6
-summary: Two writes meet, and timestamps decide.
+summary: Two writes conflict, and timestamps decide.
 setting: >
-  Two replicas keep one key, and one copy is enough for a write. Of two writes, the one with the higher timestamp
+  Two replicas store a key, and a write needs only one of them. Of two writes, the one with the higher timestamp
   wins. The clock of B is five seconds ahead.
-predict: During a network cut, B writes first, and A a second later. What is left afterwards?
+predict: During a partition, B writes first, and A a second later. What is left afterwards?
 choices: [The first write, The later write, Both writes]
 right: The first write
 answer: The later write is thrown away, because the clock of B is 5 seconds ahead.
@@ -28,7 +28,7 @@ steps:
   - do:
       - partition: { groups: [[A], [B]] }
       - put: { node: B, key: k, value: first, client: at B }
-    caption: The network is cut. B takes a write, and stamps it with its clock.
+    caption: A partition begins. B takes a write, and stamps it with its clock.
     look: [first]
     until: first
   - after: 1s
@@ -38,7 +38,7 @@ steps:
   - do: { heal: cuts }
   - when: { settled: true }
     do: { compare: { node: B, with: A } }
-    caption: The cut heals, and the nodes compare the key. B sends “first”, and A discards “later”.
+    caption: The partition heals, and the nodes compare the key. B sends “first”, and A discards “later”.
     look: [they meet]
     until: they meet
   - when: { event: { node: B, name: exchange-ended } }

@@ -2,16 +2,16 @@
 name: Concurrent writes
 aliases: [Siblings and their repair]
 lesson: 7
-summary: Both sides of a cut write the same key.
+summary: Both sides of a partition write the same key.
 setting: >
-  Two replicas keep a shopping cart, and one copy is enough for a write. A read asks both.
+  Two replicas keep a shopping cart, and a write needs only one of them. A read asks both.
   A version replaces only those versions that its writer had seen.
-predict: During a network cut, A writes milk and B writes bread. What does a read return afterwards?
+predict: During a partition, A writes milk and B writes bread. What does a read return afterwards?
 choices: [Milk and bread, Only the later write, An error]
 right: Milk and bread
 answer: The read returns both values, because neither write has seen the other.
 about: >
-  Neither write can have known of the other, so their clocks cannot be compared, and the store keeps both as siblings.
+  Neither write can have known of the other, so they are concurrent, and the store keeps both as siblings.
   The reader merges them, and writes the result with the context that it was given. That write has seen both, so it
   replaces both.
 cluster:
@@ -24,7 +24,7 @@ steps:
   - do:
       - partition: { groups: [[A], [B]] }
       - put: { node: A, key: cart, value: milk, client: left }
-    caption: The network is cut, and A takes a write.
+    caption: The network is partitioned, and A takes a write.
     look: [milk]
   - do: { put: { node: B, key: cart, value: bread, client: right } }
     caption: B takes a write too, and knows nothing of the milk.
@@ -32,7 +32,7 @@ steps:
   - do: { heal: cuts }
   - when: { settled: true }
     do: { get: { node: A, key: cart, r: 2, client: merger, as: before } }
-    caption: The cut heals. A client reads at A, which asks B.
+    caption: The partition heals. A client reads at A, which asks B.
     look: [read]
     until: read
   - after: 50ms

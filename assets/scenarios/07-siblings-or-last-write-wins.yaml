@@ -3,10 +3,10 @@ name: Concurrent writes under last write wins
 aliases: [The same writes without siblings]
 lesson: 7
 setting: >
-  The network is cut, and each side writes a cart: milk at A, bread at B. After the cut has healed a client reads it, and
-  writes it again. One setting differs: of two concurrent writes, the last one wins.
+  The network is partitioned, and each side writes a cart: milk at A, bread at B. After the partition has healed, a
+  client reads it, and writes it again. One setting differs: of two concurrent writes, the last one wins.
 predict: >
-  Both writes were acknowledged. What does the read after the cut return?
+  Both writes were acknowledged. What does the read after the partition return?
 answer: >
   Only bread. Milk is discarded, and no client is told.
 about: >

@@ -3,8 +3,8 @@ name: Blind writes
 lesson: 8
 summary: Two clients write through one server, and neither has read.
 setting: >
-  Each version of a key has a vector with one counter for each server, and replaces those with a lower vector. Here
-  A is the only server.
+  Each version of a key has a version vector with one counter per server, and replaces versions with a lower vector.
+  Here A is the only server.
 predict: Ann writes, and then Bob. Neither has read the key. What is left?
 choices: [Both values as siblings, Only Ann's value, Only Bob's value]
 right: Only Bob's value

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: R + W > N
 lesson: 9
-summary: A copy is lost, and then a replica dies.
+summary: A write misses one replica, and then another dies.
 setting: >
-  Three replicas hold v0. A write needs two copies (W = 2), and a read needs two answers (R = 2). The node that
+  Three replicas hold v0. A write needs two acknowledgements (W = 2), and a read two responses (R = 2). The node that
   takes a request counts itself, and a read stores nothing.
 predict: A write at A succeeds, but never reaches C. Then A dies. What does a read at C return?
 choices: [The new value, The old value, An error]
@@ -11,8 +11,8 @@ right: The new value
 answer: The read finds v1, because B is in both quorums.
 about: >
   Any two of three replicas and any other two have at least one in common. So every read meets a replica that has each
-  acknowledged write. That holds although one of the two holders is dead, and the node that is asked has never heard
-  of the write.
+  acknowledged write. That holds although one of the two replicas with the write is dead, and the node that is asked has
+  never heard of the write.
 cluster:
   nodes: [A, B, C]
   n: 3
@@ -24,11 +24,11 @@ steps:
   - do:
       - rule: { do: drop, message: REPLICATE, from: A, to: C, key: k }
       - put: { node: A, key: k, value: v1, client: writer, as: write }
-    caption: A takes a write. B stores its copy, and the copy for C is lost.
+    caption: A takes a write. B stores it too, but the message to C is lost.
     look: [write, copy at B]
     until: copy at B
     slides:
-      - caption: B confirms its copy. A and B are a quorum, so the client is told “ok”.
+      - caption: B acknowledges it. A and B are a quorum, so the client is told “ok”.
         look: [acknowledged]
   - do: { kill: A }
     caption: A dies.
@@ -62,10 +62,10 @@ why:
   - caption: R + W > N, here 2 + 2 > 3. So every read quorum overlaps every write quorum.
     look: [acknowledged, read]
 changes:
-  - instead: "R = 2: C needs a second answer, and B has v1"
-    what: "R = 1: C's own answer is enough"
+  - instead: "R = 2: C needs a second response, and B has v1"
+    what: "R = 1: C's own response is enough"
     set: { cluster.r: 1 }
-    answer: With R + W = N, the quorums need not meet.
+    answer: With R + W = N, the quorums need not overlap.
     before:
       look: [read]
       picture: { diagram: { say: { acknowledged: ok, read: {} } } }

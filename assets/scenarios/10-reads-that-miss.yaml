@@ -1,17 +1,17 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: R + W ≤ N
 lesson: 10
-summary: One copy is enough for a write, and one for a read.
+summary: One replica is enough for a write, and one for a read.
 setting: >
-  Three replicas hold v0. One is enough for a write (W = 1), and one for a read (R = 1). Copies from A to C are slow.
+  Three replicas hold v0. One is enough for a write (W = 1), and one for a read (R = 1). Messages from A to C are slow.
 predict: A write at A is acknowledged. Right after that, a client reads at C. What does it get?
-choices: [The new value, It waits for the copy, The old value]
+choices: [The new value, It waits for the write, The old value]
 right: The old value
-answer: The read misses a write that was acknowledged, because the copy for C is still under way.
+answer: The read misses a write that was acknowledged, because the message to C is still in flight.
 about: >
-  A acknowledges a write when it has it alone, and the copies follow. A read at C waits for no other replica,
-  and C may not have heard yet. Both are as fast as they can be, and the replicas agree in the end. The longer a copy takes, the more reads
-  miss a write that was acknowledged before they began.
+  A acknowledges a write as soon as it has stored it, and replicates it afterwards. A read at C waits for no other
+  replica, and C may not have heard yet. Both are as fast as they can be, and the replicas agree in the end. The longer
+  the replication lag, the more reads miss a write that was acknowledged before they began.
 cluster:
   nodes: [A, B, C]
   n: 3
@@ -27,11 +27,11 @@ steps:
     look: [write]
   - when: { event: { node: B, name: stored, key: k } }
     do: { get: { node: C, key: k, client: reader, as: first } }
-    caption: After that, a client reads at C. C answers at once, with v0.
+    caption: After that, a client reads at C. C responds at once, with v0.
     look: [read]
     until: read
   - do: { end-rule: slow copy }
-    caption: Then the copy reaches C.
+    caption: Then the write reaches C.
     look: [copy at C]
     until: copy at C
   - when: { event: { node: C, name: stored, key: k } }
@@ -57,16 +57,16 @@ proof:
   look: [write, read]
   until: copy at C
 why:
-  - caption: R + W ≤ N, so a read and a write need not meet. The write waited only for A, the read only for C.
+  - caption: R + W ≤ N, so the quorums need not overlap. The write waited only for A, the read only for C.
     look: [write, read]
-  - caption: The replicas agree in the end. A later read gets v1.
+  - caption: The replicas converge eventually. A later read gets v1.
     look: [copy at C, second read]
     until: second read
 changes:
-  - instead: "R = 1: C's own answer is enough"
+  - instead: "R = 1: C's own response is enough"
     what: "R = 3: C waits for A and B, and returns the newest value"
     set: { cluster.r: 3 }
-    answer: Now R + W > N, so the read must meet the write.
+    answer: Now R + W > N, so the two quorums must overlap.
     before:
       look: [read]
       picture: { diagram: { say: { write: "write v1: ok", read: { tone: bad } } } }

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: A read races with a copy
+name: A read races with replication
+aliases: [A read races with a copy]
 lesson: 10
 setting: >
   Three replicas, W = 1 and R = 1. Messages from A to C take between 5 and 35 ms. A client
@@ -7,7 +8,7 @@ setting: >
 predict: >
   Does the read see the write?
 answer: >
-  That depends on the seed. A read after the copy has arrived always does.
+  That depends on the seed. A read after the write has reached C always does.
 about: >
   Nothing is broken here, and nothing differs between two runs but the time that one message takes. That is enough to
   change what a client is told, so one run that went well proves little. Under Recordings, compare two seeds side by

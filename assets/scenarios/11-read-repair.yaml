@@ -3,15 +3,15 @@ name: Read repair
 lesson: 11
 summary: One replica has missed a write.
 setting: >
-  Three replicas hold v0. One copy is enough for a write, and a read waits for all three answers.
+  Three replicas hold v0. A write needs only one of them, and a read waits for all three responses.
   Nobody notices when a message is lost.
-predict: A takes v1, and the copy for C is lost. Then a client reads at B. Who sends v1 to C?
+predict: A takes v1, and its message to C is lost. Then a client reads at B. Who sends v1 to C?
 choices: ["A, which took the write", "B, which took the read", The client]
 right: B, which took the read
-answer: B sees from the answers that C is behind, so B repairs C.
+answer: B sees from the responses that C is behind, so B repairs C.
 about: >
   A read that asks several replicas sees where they differ. The reader gets the newest value, and the coordinator also
-  sends it to those that knew less. No client has written anything for it. A key that nobody reads is not repaired in
+  sends it to the stale replicas. No client has written anything for it. A key that nobody reads is not repaired in
   this way: that is the work of anti-entropy.
 cluster:
   nodes: [A, B, C]
@@ -24,11 +24,11 @@ steps:
   - do:
       - rule: { do: drop, message: REPLICATE, from: A, to: C, key: k }
       - put: { node: A, key: k, value: v1, client: writer }
-    caption: A writes v1. The copy for C is lost.
+    caption: A writes v1. Its message to C is lost.
     look: [lost]
   - when: { event: { node: B, name: stored, key: k } }
     do: { get: { node: B, key: k, r: 3, client: reader, as: read } }
-    caption: A client reads at B, which asks A and C. C answers with the old value.
+    caption: A client reads at B, which asks A and C. C responds with the old value.
     look: [old answer]
     until: read
     picture: { diagram: { hide: [{ name: REPLICATE, op: get }] } }
@@ -56,7 +56,7 @@ picture:
 proof:
   look: [old answer, repaired]
 why:
-  - caption: The repair needs no new write, but it needs a read. A key that nobody reads would stay behind.
+  - caption: The repair needs no new write, but it needs a read. A key that nobody reads would stay stale.
     look: [read, repaired]
 changes:
   - instead: Read repair

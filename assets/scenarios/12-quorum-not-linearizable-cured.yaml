@@ -3,17 +3,17 @@ name: Quorum reads that write back
 aliases: [A quorum made linearizable]
 lesson: 12
 setting: >
-  The same slow write and the same two readers. One setting differs: a read is answered only when two replicas
-  have what it returns.
+  The same slow write and the same two readers. One setting differs: a read returns a value only when two replicas have
+  it.
 predict: >
   Client 2 is shown v1 again. What is client 3 shown this time?
 answer: >
-  v1, because the first read wrote v1 back before it was answered.
+  v1, because the first read wrote v1 back before it returned.
 about: >
-  The story of "Are quorum reads linearizable?" with one setting changed: a read is answered only when a write quorum
-  has what it returns. B learns v1 from A, and stores it before it answers client 2. So client 3, who hears from
-  B and C, must meet v1. Reads cost a second round trip when replicas differ, and the register is linearizable (Attiya, Bar-Noy and
-  Dolev 1995).
+  The story of "Are quorum reads linearizable?" with one setting changed: a read returns a value only when a write
+  quorum has it. B learns v1 from A, and stores it before it responds to client 2. So client 3, who hears from B and C,
+  must see v1. Reads cost a second round trip when replicas differ, and the register is linearizable (Attiya, Bar-Noy
+  and Dolev 1995).
 cluster:
   nodes: [A, B, C]
   n: 3

@@ -4,14 +4,14 @@ aliases: [A quorum is not linearizable]
 lesson: 12
 summary: Two readers ask a majority, one after the other.
 setting: >
-  Three replicas hold v0. A write needs two copies. A read takes the first two answers (the third is not drawn),
-  and stores nothing. Client 1 writes v1 at A, but the copies for B and C are slow.
+  Three replicas hold v0. A write needs two of them. A read takes the first two responses (the third is not drawn),
+  and stores nothing. Client 1 writes v1 at A, but its messages to B and C are slow.
 predict: Client 2 reads v1. After that, client 3 reads. What can it get?
 choices: [Only v1, v0 or v1, It waits for the write]
 right: v0 or v1
 answer: Client 3 reads the old value, after client 2 has read the new one.
 about: >
-  v1 is written, and only A has it so far: its copies to B and C are slow. Client 2 asks A and B and is shown v1.
+  v1 is written, and only A has it so far: its messages to B and C are slow. Client 2 asks A and B and is shown v1.
   After that client 3 asks B and C and is shown v0. Both asked a majority, and R + W > N; yet the second read, which
   began after the first was over, went back in time. The write was not finished, so nothing promised was broken: a
   quorum is not a linearizable register.
@@ -35,10 +35,10 @@ steps:
   - when: { event: { node: A, name: stored, key: k, nth: 1 } }
     after: 1600ms
     do: { get: { node: B, key: k, client: client 2, as: first } }
-    caption: Client 2 reads at B. A and B answer, and the newer value is v1.
+    caption: Client 2 reads at B. A and B respond, and the newer value is v1.
     look: [first answered]
   - do: { get: { node: C, key: k, client: client 3, as: second } }
-    caption: Then client 3 reads at C. B and C answer.
+    caption: Then client 3 reads at C. B and C respond.
     look: [second answered]
     until: second answered
   - do:
@@ -68,7 +68,7 @@ picture:
       - { node: C, name: READ_REPLY, peer: B, type: send }
       - { node: A, name: READ_REPLY, peer: C, type: send }
     say:
-      slow copy: { text: slow copies, on: message }
+      slow copy: { text: slow write, on: message }
       second answered: { tone: bad }
     next: [first answered, second asked]
 proof:
@@ -82,13 +82,13 @@ proof:
 why:
   - caption: Client 3 heard from a majority too. But neither B nor C has stored v1.
     look: [second answered]
-  - caption: R + W > N covers only writes that were acknowledged. This one is still under way.
+  - caption: R + W > N covers only writes that were acknowledged. This write is still in flight.
     look: [write]
 changes:
   - instead: A read only reads
     what: A read writes its value back first
     set: { cluster.replication.readRepair: blocking }
-    answer: B stores v1 before it answers. Now a majority has v1, so the second read must meet it.
+    answer: B stores v1 before it responds. Now a majority has v1, so the second read must see it.
     before:
       look: [second answered]
       picture: { diagram: { clients: false } }

@@ -3,16 +3,17 @@ name: Hinted handoff
 lesson: 13
 summary: An owner of the key is down during a write.
 setting: >
-  The owners of the key are A, B and C. D is the next node on the ring. A write needs the copies of two owners.
+  The owners of the key are A, B and C. D is the next node on the ring. Two owners must acknowledge a write.
   The nodes probe each other, which is not drawn.
-predict: C is down while A takes a write. Who keeps the copy for C meanwhile?
+predict: C is down while A takes a write. Who keeps the write for C meanwhile?
 choices: ["A, which took the write", "B, the other owner", "D, which is not an owner"]
 right: D, which is not an owner
-answer: D keeps the write as a hint, and hands it over when C is back.
+answer: D keeps the write as a hint, and delivers it when C is back.
 about: >
-  A hint is the write itself, with the name of the owner that it is meant for. The next node on the ring keeps it.
-  Under a strict quorum a hint does not count as a copy. Under a sloppy quorum it does, so writes go on when most
-  owners are down. The price is that a reader who asks only owners may miss such a write until the hints are delivered.
+  A hint is the write itself, with the name of the owner that it is meant for. A fallback node, the next on the ring,
+  keeps it. Under a strict quorum a hint does not count towards W. Under a sloppy quorum it does, so writes go on when
+  most owners are down. The price is that a reader who asks only owners may miss such a write until the hints are
+  delivered.
 cluster:
   nodes: [A, B, C, D]
   n: 3
@@ -21,12 +22,12 @@ cluster:
   replication: { readRepair: off, antiEntropyInterval: 0 }
 steps:
   - do: { kill: C }
-    caption: C dies, and answers no probes. So A thinks that C is dead.
+    caption: C dies, and responds to no probes. So A declares C dead.
     look: [given up]
     until: given up
   - when: { event: { node: A, name: member, about: C, status: dead } }
     do: { put: { node: A, key: k, value: v1, client: writer, as: write } }
-    caption: A takes a write. B stores a copy and confirms it. The copy for C goes to D.
+    caption: A takes a write. B stores and acknowledges it. The write for C goes to D.
     look: [write, kept]
     picture: &ok { diagram: { say: { acknowledged: ok } } }
   - after: 50ms
@@ -63,7 +64,7 @@ picture:
   diagram:
     hide: [{ node: D, name: REPLICATE_ACK }, { name: HINTS_ACK }]
     say:
-      given up: thinks C is dead
+      given up: declares C dead
       kept: keeps v1 for C
       seen again: C is back
       hint: { text: "", on: message }

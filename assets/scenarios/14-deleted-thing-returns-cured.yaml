@@ -3,7 +3,7 @@ name: A delete with a tombstone
 aliases: [The deleted thing stays away]
 lesson: 14
 setting: >
-  The same delete, and again the news does not reach B. One setting differs: a delete leaves a tombstone, which
+  The same delete, and again it does not reach B. One setting differs: a delete leaves a tombstone, which
   says that the key was deleted.
 predict: >
   A holds a tombstone, and B holds the value. What does the read repair now?

@@ -26,7 +26,7 @@ steps:
       - rule: { do: drop, message: REPLICATE, to: B, key: k, name: not to B }
       - delete: { node: A, key: k, client: writer, as: deleted }
       - end-rule: not to B
-    caption: A deletes the photo and forgets the key. The news for B is lost.
+    caption: A deletes the photo and forgets the key. The message to B is lost.
     look: [deleted, lost]
   - do: { get: { node: A, key: k, client: reader, as: read } }
     caption: A client reads at A, which asks B. A stores the photo that B sends.

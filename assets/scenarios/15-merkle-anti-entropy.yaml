@@ -16,7 +16,7 @@ about: >
   The work grows with the depth of the tree, and each further level holds 16 times as many keys. The nodes count 39
   comparisons for the 37 hashes. They compare all keys twice at the top: as the root of all their ranges, and as the
   root of their only range. And they compare the stale key a second time before they send it, because a write that is
-  still under way looks the same.
+  still in flight looks the same.
 cluster:
   nodes: [A, B]
   n: 2
@@ -30,7 +30,7 @@ steps:
   - do:
       - rule: { do: drop, message: REPLICATE, to: B }
       - put: { node: A, key: "cart:ada", value: milk, w: 1 }
-    caption: A client writes milk, and the copy for B is lost. Neither node knows which key differs.
+    caption: A client writes milk, and the message to B is lost. Neither node knows which key differs.
     look: [write]
     show: merkle
   - after: 1s

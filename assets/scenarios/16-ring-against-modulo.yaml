@@ -3,16 +3,16 @@ name: Ring against modulo
 lesson: 16
 summary: A fifth node joins four, and some keys must move.
 setting: >
-  Four nodes share 30 keys. The hash of a name gives each node and each key one place on a ring. The next node
+  Four nodes share 30 keys. The hash of a name gives each node and each key one position on a ring. The next node
   clockwise keeps the key.
 predict: A fifth node joins. Which keys move to another node?
 choices: [Most of the keys, Some keys of every node, Some keys of one node]
 right: Some keys of one node
 answer: E joins, and takes 5 keys, all from C. All other keys stay where they are.
 about: >
-  A key belongs to the next node clockwise. So a new node cuts one arc in two, and takes only the keys of the part that
-  ends at it. If keys were placed by their hash modulo the number of nodes, about four fifths would move, most of them
-  between nodes that were there before. With one token for each node, the arcs have very different lengths, and the
+  A key belongs to the next node clockwise. So a new node splits one arc in two, and takes only the keys of the part
+  that ends at it. If keys were placed by their hash modulo the number of nodes, about four fifths would move, most of
+  them between nodes that were there before. With one token for each node, the arcs have very different lengths, and the
   newcomer relieves only one node. Real clusters give each node many tokens (virtual nodes); the lab's default is 150.
 cluster:
   nodes: [A, B, C, D]
@@ -32,7 +32,7 @@ steps:
     show: { panel: ring, about: E }
   - when: { settled: [A, B, C, D, E] }
     do: { snapshot: five nodes }
-    caption: C hands over the keys on the new arc of E.
+    caption: C transfers the keys on the new arc to E.
     look: [handover]
 label:
   joins: { action: add, node: E }
@@ -54,13 +54,13 @@ proof:
   look: [handover]
   picture: { ring: { bars: moved } }
 why:
-  - caption: E cuts only the arc of C. For the keys that stay, the next node is still the same.
+  - caption: E splits only the arc of C. For the keys that stay, the next node is still the same.
     look: [joins]
   - caption: With hash modulo n, most keys would move. Each key has the colour of its old node.
     picture: { ring: { placing: modulo } }
 changes:
-  - instead: "One token for each node: one place on the ring"
-    what: "32 tokens for each node: 32 places on the ring"
+  - instead: "One token per node: one position on the ring"
+    what: "32 tokens per node: 32 virtual nodes each"
     set: { cluster.virtualNodes: 32 }
     answer: With many tokens, E takes keys from all four nodes, and the shares are more even.
     before: { picture: { ring: { bars: shares } } }

@@ -7,17 +7,17 @@ setting: >
 predict: While B is silent, which of the three can A tell apart?
 choices: [All three, Only the kill from the others, None of them]
 right: None of them
-answer: All three look the same to A, because each time its ping gets no answer before the timeout.
+answer: All three look the same to A, because each time its ping gets no response before the timeout.
 about: >
   These are three very different things: a process that is gone, one that will go on as if nothing had happened, and
-  one that keeps working and thinks that the others are gone. A timeout cannot tell them apart. Only when B answers
+  one that keeps working and thinks that the others are gone. A timeout cannot tell them apart. Only when B responds
   again does A learn that it was wrong, and never why. (A refused connection makes A suspect B sooner. But it
   proves no death, and a machine without power refuses nothing.)
 cluster:
   nodes: [A, B]
 steps:
   - do: { kill: B }
-    caption: B is killed. A gets no answer, and after a while calls B dead.
+    caption: B is killed. A gets no response, and after a while declares B dead.
     look: [dead]
   - when: { event: { node: A, name: member, about: B, status: dead } }
     within: 30s
@@ -25,7 +25,7 @@ steps:
   - when: { settled: [A, B] }
     within: 30s
     do: { pause: B }
-    caption: B is back, and then pauses, as in a long garbage collection. A calls B dead again.
+    caption: B is back, and then pauses, as in a long garbage collection. A declares B dead again.
     look: [dead again]
     until: dead again
   - when: { event: { node: A, name: member, about: B, status: dead } }
@@ -34,11 +34,11 @@ steps:
   - when: { settled: [A, B] }
     within: 30s
     do: { isolate: B }
-    caption: B goes on and answers, too late. Then the network cuts B off.
+    caption: B resumes and responds, too late. Then the network cuts B off.
     look: [late answer]
     until: cut off
     slides:
-      - caption: The next ping is lost, and A calls B dead for the third time.
+      - caption: The next ping is lost, and A declares B dead for the third time.
         look: [dead for the third time]
         until: dead for the third time
   - when: { event: { node: A, name: member, about: B, status: dead } }
@@ -69,7 +69,7 @@ expect:
 picture:
   diagram:
     only: [back, ping, second ping, late answer, third ping]
-    words: { PING: ping, ACK: answer, start: restarts }
+    words: { PING: ping, ACK: ack, start: restarts }
     say:
       dead: { text: “B is dead”, note: "timeout: right" }
       dead again: { text: “B is dead”, note: "timeout: wrong", tone: bad }
@@ -78,13 +78,13 @@ proof:
   look: [dead, dead again, dead for the third time]
   until: dead for the third time
 why:
-  - caption: Two times out of three, A is wrong. A longer timeout errs less, but notices a death later.
+  - caption: Two times out of three, A is wrong. A longer timeout errs less often, but detects a crash later.
     look: [dead again, dead for the third time]
 changes:
-  - instead: "A long pause: no answer before the timeout"
+  - instead: "A long pause: no response before the timeout"
     what: "A short pause: it ends before the timeout (time is not to scale)"
     set: { steps.4.when.event.status: suspect }
-    answer: After a short pause, B answers in time. A judges only by the length of the silence.
+    answer: After a short pause, B responds in time. A judges only by the length of the silence.
     label:
       first answer: { node: A, type: receive, name: ACK, after: paused }
       cleared: { node: A, name: member, about: B, status: alive, after: paused }

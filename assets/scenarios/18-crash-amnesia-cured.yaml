@@ -10,10 +10,9 @@ predict: >
 answer: >
   A:4, the next one.
 about: >
-  The same as lesson 18 but for one setting: A puts its clock on disk before an answer leaves. It is killed in
-  the same place and started again, finds its clock, and goes on counting where it stopped. What was
-  promised to the world must be durable before the world hears of it: that is all there is to it, and it must not be
-  forgotten once.
+  The same as lesson 18 but for one setting: A puts its clock on disk before it responds. It is killed in the same place
+  and started again, finds its clock, and goes on counting where it stopped. State that a response depends on must
+  always be durable before the response is sent.
 cluster:
   nodes: [A, B, C]
   clocks: durable

@@ -11,8 +11,8 @@ right: "A:1"
 answer: A gives out A:1 a second time, because the counter was lost in the crash.
 about: >
   Every message was sent correctly, and no line of code is wrong. But an algorithm that is correct for nodes that stop
-  for ever can fail when they come back. What a node has promised must be on its disk before it speaks. The same holds
-  for vector clocks, terms and votes.
+  for ever (crash-stop) can fail when they come back (crash-recovery). What a node has promised must be on its disk
+  before it responds. The same holds for vector clocks, terms and votes.
 cluster:
   nodes: [A, B, C]
   clocks: memory
@@ -65,7 +65,7 @@ changes:
   - instead: The counter is in memory
     what: The counter is on disk
     set: { cluster.clocks: durable }
-    answer: A saves its counter before it answers, so it goes on where it was.
+    answer: A saves its counter before it responds, so it goes on where it was.
     proof:
       look: [first, first again]
       until: first again

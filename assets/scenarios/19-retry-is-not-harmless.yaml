@@ -7,13 +7,13 @@ setting: >
   Two replicas keep a café order. A write replaces the value that its node has, and needs both replicas. Ann writes
   “tea”, but an acknowledgement is lost.
 predict: Bob changes the order to coffee. Then Ann retries her write. What is the order now?
-choices: ["Coffee, because it is the newer wish", Both as siblings, Tea again]
+choices: ["Coffee, because it is the newer order", Both as siblings, Tea again]
 right: Tea again
-answer: Ann's write is carried out a second time, and undoes that of Bob.
+answer: Ann's write is carried out a second time, and overwrites Bob's write.
 about: >
-  A timeout does not say that nothing happened. Ann's write was done, and only the acknowledgement was lost. Writing
-  the same value twice looks harmless, but not when somebody else writes in between. With a request token the store
-  recognises the retry, and does not carry it out again.
+  A timeout does not say that nothing happened. Ann's write was done, and only the acknowledgement was lost. Writing the
+  same value twice looks harmless, but not when somebody else writes in between. With a request token (an idempotency
+  key), the store recognises the retry, and does not carry it out again.
 cluster:
   nodes: [A, B]
   n: 2

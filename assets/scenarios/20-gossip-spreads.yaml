@@ -5,17 +5,17 @@ summary: News travels through 24 nodes, and nobody tells everybody.
 setting: >
   24 nodes gossip. In every round, each tells its news to two others that it picks at random. A message takes one
   round.
-predict: A newcomer greets three nodes. After how many rounds do all 24 know of it?
+predict: A newcomer contacts three nodes. After how many rounds do all 24 know of it?
 choices: ["A few: at most 10", About 24, More than 50, Some never hear of it]
 right: "A few: at most 10"
 answer: A few rounds are enough, because every node that hears the news passes it on.
 about: >
-  One node that told two others in each round would need 12 rounds. But every listener becomes a teller, so at first
-  the number of nodes that know nearly triples in each round. Near the end, most messages reach a node that knows
-  already, and the curve flattens to an S. The number of rounds grows with the logarithm of the number of nodes. It
-  depends on chance: most runs take 4 to 6 rounds. No single message matters, so lost messages only cost time.
-  The probes of the failure detector carry the news too.
-  (A node that picks the newcomer sends nothing, because nobody tells a node about itself.)
+  One node that told two others in each round would need 12 rounds. But every node that hears the news passes it on, so
+  at first the number of nodes that know nearly triples in each round. Near the end, most messages reach a node that
+  knows already, and the curve flattens to an S. The number of rounds grows with the logarithm of the number of nodes.
+  It depends on chance: most runs take 4 to 6 rounds. No single message matters, so lost messages only cost time. The
+  probes of the failure detector carry the news too. (A node that picks the newcomer sends nothing, because nobody tells
+  a node about itself.)
 cluster:
   nodes: 24
   preset: lan
@@ -31,7 +31,7 @@ steps:
       - rule: { do: delay, by: 400ms, message: JOIN }
       - rule: { do: delay, by: 400ms, message: GOSSIP }
   - do: { add: newcomer }
-    caption: The newcomer greets three nodes.
+    caption: The newcomer contacts three nodes.
     look: [third hears]
     until: third hears
     show: { panel: members, about: newcomer }
@@ -46,12 +46,12 @@ steps:
     picture: &all { spread: { repeats: true } }
     slides:
       - {
-          caption: "In round 3, the new listeners tell it too. A message to a node that knows already is old news.",
+          caption: "In round 3, the new receivers pass it on too. A message to a node that knows already is old news.",
           until: round 3,
           picture: *all,
         }
       - {
-          caption: "In round 4, all that know tell it again. Only the messages that bring news are drawn.",
+          caption: "In round 4, all informed nodes send it again. Only the messages that bring news are drawn.",
           until: round 4,
         }
       - { caption: In the end the last node hears it., look: [last hears], until: last hears }
@@ -73,7 +73,7 @@ proof:
   look: [last hears]
   until: last hears
 why:
-  - caption: At first the tellers multiply. So the rounds grow only with the logarithm of the cluster size.
+  - caption: At first the senders multiply. So the rounds grow only with the logarithm of the cluster size.
     look: [third hears]
     until: round 4
   - caption: Near the end the news spreads more slowly, because most messages reach a node that knows already.

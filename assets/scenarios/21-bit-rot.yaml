@@ -3,15 +3,15 @@ name: Bit rot
 lesson: 21
 summary: A stored value changes on a disk, all by itself.
 setting: >
-  Three nodes have the value “milk” on their disks, with a checksum. While C is off, one bit of its copy flips.
+  Three nodes have the value “milk” on their disks, with a checksum. While C is off, one bit flips on its disk.
 predict: C starts again. A moment later, a client reads from C alone. What does it get?
 choices: [The right value, The damaged value, Nothing]
 right: The right value
-answer: "The client gets milk: C finds the damage by a checksum, and fetches a good copy."
+answer: "The client gets milk: C finds the damage by a checksum, and fetches the value again."
 about: >
   Bits flip on old disks. No program has run, and every file has the right size. But each record has a checksum, so C
-  finds the damage when it starts, and never serves a wrong byte. It holds all its data back, because the damaged
-  record might have been a deletion. Then A and B fill it again. Until they have, C answers no read and coordinates no
+  finds the damage when it starts, and never serves a wrong byte. It holds all its data back, because the damaged record
+  might have been a deletion. Then it resyncs from A and B. Until that is done, C serves no read and coordinates no
   write. With "recovery: strict", C refuses to start. With "salvage", it stores no writes until it has asked them.
 cluster:
   nodes: [A, B, C]
@@ -34,7 +34,7 @@ steps:
     look: [discards]
     until: discards
     slides:
-      - caption: C asks for its data again, and another replica sends a good copy.
+      - caption: C asks for its data again, and another replica sends the value.
         look: [refilled]
         until: refilled
   - when: { settled: true }
@@ -57,7 +57,7 @@ picture:
     say:
       rots: { tone: bad, note: C is off }
       discards: { text: wrong checksum, note: C drops it, tone: bad }
-      refilled: { text: a good copy, note: "from {from}", tone: good }
+      refilled: { text: intact value, note: "from {from}", tone: good }
       answered: { tone: good }
 proof:
   asked: [answered]
@@ -70,8 +70,8 @@ why:
   - caption: Only another replica can bring the value back.
     look: [refilled]
 changes:
-  - instead: C fetches good copies
-    what: C has the only copy
+  - instead: C resyncs from other replicas
+    what: C is the only replica
     set: { cluster.n: 1 }
     answer: The checksum alone prevents a wrong value, but it does not bring milk back.
     before:

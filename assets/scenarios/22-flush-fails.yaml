@@ -3,8 +3,8 @@ name: A flush fails
 lesson: 22
 summary: A disk reports one error, and works again afterwards.
 setting: >
-  A write needs two of three nodes. A node flushes a write to its disk before it acknowledges it. On C, one flush will
-  fail.
+  A write needs two of three nodes. A node flushes a write to its disk (fsync) before it acknowledges it. On C, one
+  flush will fail.
 predict: The flush has failed, and a second one would report success. What should C do?
 choices: [Flush again and acknowledge, Stop without acknowledging, Acknowledge from its memory]
 right: Stop without acknowledging
@@ -31,11 +31,11 @@ steps:
     until: write
   - when: { event: { name: exited, detail: { node: C } } }
     do: { note: C has ended. }
-    caption: B flushes its copy to the disk, and only then acknowledges it. That makes two of three.
+    caption: B flushes the write to its disk, and only then acknowledges it. That makes two of three.
     look: [answered]
     until: answered
     slides:
-      - caption: The copy for C arrives later. The flush fails, and C stops.
+      - caption: The write reaches C later. The flush fails, and C stops.
         look: [stops]
         until: stops
   - when: { idle: true }

@@ -9,12 +9,12 @@ predict: >
 answer: >
   All ten.
 about: >
-  The same as "Power cut" but for one setting: each node flushes a write to its disk before it acknowledges it. The power
-  goes at the same moment. What was being written then may be torn in two, and is dropped at the start; but nobody had
-  been told that it was safe. Everything that was acknowledged is there, on all three. It costs a flush for each
-  write, or for each group of writes that can wait a few milliseconds for each other. Only writes are worth a flush:
-  a node's clock goes to the disk with them, and what it counted after the last one is lost. So A's first events after
-  the start bear numbers that it had used before, and the timeline marks them. No write is among those numbers.
+  The same as "Power cut" but for one setting: each node flushes a write to its disk before it acknowledges it. The
+  power goes at the same moment. What was being written then may be a torn write, which is dropped at the restart; but
+  nobody had been told that it was safe. Everything that was acknowledged is there, on all three. It costs a flush for
+  each write, or for each batch of writes (group commit). Only writes are worth a flush: a node's clock goes to the disk
+  with them, and what it counted after the last one is lost. So A's first events after the start bear numbers that it
+  had used before, and the timeline marks them. No write is among those numbers.
 cluster:
   nodes: [A, B, C]
   n: 3

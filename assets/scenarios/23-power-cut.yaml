@@ -1,19 +1,19 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Power cut
 lesson: 23
-summary: Three copies of a write are in one room, and the room goes dark.
+summary: All three replicas are in one room, and the power fails.
 setting: >
   Three nodes stand in one room. To be fast, they hand each write to the operating system, and acknowledge it at once.
-predict: All three acknowledge a write, and at once the power fails. How many copies are left?
+predict: All three acknowledge a write, and at once the power fails. How many still have it?
 choices: [All three, One or two, None]
 right: None
-answer: The acknowledged write is gone, because all three copies were only in memory.
+answer: The acknowledged write is gone, because all three replicas had it only in memory.
 about: >
   The nodes do not wait until a write is on the disk. The operating system keeps it in its memory, and writes it out
-  some seconds later. That memory outlives a killed process, but not a power cut. Replicas protect against failures
-  that are independent, and this one hits all three at once. The nodes' clocks are lost too: they begin at 1 again, and
-  the timeline marks each event whose number was used before. The cure costs a flush for each write, or for each group
-  of writes that can wait a few milliseconds for each other.
+  some seconds later. That memory outlives a killed process, but not a power cut. Replicas protect against failures that
+  are independent, and this one hits all three at once. The nodes' clocks are lost too: they begin at 1 again, and the
+  timeline marks each event whose number was used before. The cure costs a flush for each write, or for each batch of
+  writes (group commit).
 cluster:
   nodes: [A, B, C]
   n: 3
@@ -62,7 +62,7 @@ why:
   - caption: An acknowledgement without a flush only says that the write is in memory.
     look: [copied, acknowledged]
     picture: *cause
-  - caption: Three copies help when nodes fail one by one. This power cut hits all three at once.
+  - caption: Three replicas help when nodes fail one by one. This power cut hits all three at once.
     look: [dark]
     picture: *cause
 changes:

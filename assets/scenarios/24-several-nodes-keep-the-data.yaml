@@ -29,7 +29,7 @@ steps:
   - do: { put: { node: A, key: order, value: paid, as: write } }
     caption: The write reaches B, but not C. Two of three have it, so A acknowledges it.
     look: [acknowledged]
-    picture: { logs: { say: { copy: copy, lost copy: copy lost, acknowledged: { tone: good } } } }
+    picture: { logs: { say: { copy: entry, lost copy: entry lost, acknowledged: { tone: good } } } }
   - do: { kill: A }
     caption: A dies, and does not come back.
     look: [death]
@@ -43,7 +43,7 @@ steps:
         look: [C is answered]
         until: C is answered
         picture: { logs: { say: { C is answered: { text: no vote, tone: bad } } } }
-      - caption: Each try of C fails, and raises the term. At last the timer of B runs out, and C votes for B.
+      - caption: Each of C's elections fails, and raises the term. At last B's timer runs out, and C votes for B.
         look: [B is answered]
         until: elected
         picture: { logs: { say: { B is answered: vote } } }
@@ -87,10 +87,10 @@ why:
         say:
           copy: { text: "the write needed A and B", tone: good }
           C is answered: { text: "C needs B, and B says no", tone: bad }
-  - caption: So a new leader has every acknowledged write. B copies this one to C.
+  - caption: So a new leader has every acknowledged write. B replicates this write to C.
     look: [read]
     until: read
-    picture: { logs: { say: { caught up: copy, read: { tone: good } } } }
+    picture: { logs: { say: { caught up: entry, read: { tone: good } } } }
 changes:
   - instead: "The write reaches B: B refuses C, whose log is behind"
     what: "The write reaches nobody: B and C have equal logs, so B votes for C"

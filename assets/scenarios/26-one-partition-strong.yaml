@@ -9,9 +9,9 @@ predict: >
 answer: >
   C refuses both Ann and Bob, and afterwards the room is Ann's alone.
 about: >
-  A and B are a majority, so they go on. C runs, and has a copy, but it cannot know what the others have decided. So
+  A and B are a majority, so they go on. C runs, and has a replica, but it cannot know what the others have decided. So
   it refuses reads as well as writes, and tells Bob that his request had no effect. There is never a conflict to
-  settle. This is the choice of the CAP theorem: during a partition, a store can be linearizable or answer on both
+  settle. This is the choice of the CAP theorem: during a partition, a store can be linearizable or available on both
   sides, but not both (Gilbert and Lynch 2002).
 cluster:
   nodes: [A, B, C]

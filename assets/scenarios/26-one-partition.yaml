@@ -3,14 +3,14 @@ name: One partition
 lesson: 26
 summary: The last hotel room, under three kinds of consistency.
 setting: >
-  A hotel keeps its last room on three nodes. Consistency is eventual: one copy is enough for an answer. The network
+  A hotel keeps its last room on three nodes. Consistency is eventual: one replica is enough for a request. The network
   cuts C off.
 predict: Ann books the room at A. Then Bob books it at C. Who is told “ok”?
 choices: [Both, Only Ann, Neither]
 right: Both
-answer: Both get the room, because each side answers without the other.
+answer: Both get the room, because each side responds without the other.
 about: >
-  Every request is answered at once, on both sides. That is availability, and it has two prices. C answers with what
+  Every request is served at once, on both sides. That is availability, and it has two prices. C responds with what
   it has, so Ann does not see her own booking there. And the hotel must settle the conflict later. Causal consistency
   removes the first price, and strong consistency both. Each pays with requests that C refuses.
 cluster:
@@ -66,11 +66,11 @@ proof:
   picture:
     diagram: { say: { Bob is answered: { text: "Bob books it too: ok", note: C answers alone, tone: bad } } }
 why:
-  - caption: After the cut has healed, a read of all copies finds both bookings. The hotel must choose.
+  - caption: After the partition heals, a read of all replicas finds both bookings. The hotel must choose.
     look: [A replies, B replies, afterwards]
     until: afterwards
 changes:
-  - instead: "Eventual: one copy is enough for an answer"
+  - instead: "Eventual: one replica is enough for a request"
     what: "Causal: a read never misses what its client wrote or saw, or what led to that"
     set: { steps.3.do.put.consistency: causal, steps.4.do.get.consistency: causal }
     answer: C lacks Ann's booking, so it refuses her read. Bob is still accepted.
@@ -82,8 +82,8 @@ changes:
     expect:
       - operations: { as: Ann checks, outcome: fail, count: 1 }
       - operations: { as: Bob books, outcome: ok, count: 1 }
-  - instead: "Eventual: one copy is enough for an answer"
-    what: "Strong: an answer needs a majority, and C is alone"
+  - instead: "Eventual: one replica is enough for a request"
+    what: "Strong: a request needs a majority, and C is alone"
     set: { cluster.replication.consistency: strong }
     answer: C has no majority, so it refuses Ann's read and Bob's booking. The room is Ann's alone.
     label:

@@ -3,15 +3,15 @@ name: Reading from a leader, cured
 aliases: ["A stale leader reads, cured"]
 lesson: 27
 setting: >
-  The same cut and the same two clients. One setting differs: before the leader answers a read, a majority must answer
-  one of its heartbeats.
+  The same partition and the same two clients. One setting differs: before the leader serves a read, a majority must
+  acknowledge one of its heartbeats.
 predict: >
   A still believes that it leads. What does it return this time?
 answer: >
-  An error: no majority confirms A, so it does not answer with a value.
+  An error: no majority confirms A, so it returns no value.
 about: >
-  This is the read index (Ongaro 2014, §6.4). If a majority answers a heartbeat that left after the read arrived, no
-  newer leader can have committed anything before that. It costs a round trip, which many reads can share, and no
+  This is the read index (Ongaro 2014, §6.4). If a majority acknowledges a heartbeat that left after the read arrived,
+  no newer leader can have committed anything before that. It costs a round trip, which many reads can share, and no
   write to a disk. A lease saves the round trip too, but it has to trust the rates of the clocks.
 cluster:
   nodes: [A, B, C]

@@ -4,17 +4,17 @@ aliases: [A stale leader reads]
 lesson: 27
 summary: A leader is cut off, and a client asks it for a value.
 setting: >
-  A leads three nodes. Writes go through Raft, but a read is answered from the node's own copy. A is cut off, and a
+  A leads three nodes. Writes go through Raft, but a read is served from the node's local state. A is cut off, and a
   client changes a password at B.
 predict: The change is acknowledged. Then another client asks A. What does it get?
 choices: [The new password, The old password, An error]
 right: The old password
-answer: A returns the old password, because it answers from its own copy, which the change has not reached.
+answer: A returns the old password, because it reads its local state, which the change has not reached.
 about: >
   Nothing tells a leader that it was replaced. For a while there are two leaders, in different terms. That is harmless
-  for writes, because A cannot commit without a majority. But a read that asks nobody is not protected, and the
-  history is not linearizable. Check-quorum is off here, so A never steps down. With it, the time for such a read
-  would be shorter, but it would not be zero. The cure is the read index (Ongaro 2014, §6.4): a majority must answer a
+  for writes, because A cannot commit without a majority. But a read that asks nobody is not protected, and the history
+  is not linearizable. Check-quorum is off here, so A never steps down. With it, the time for such a read would be
+  shorter, but it would not be zero. The cure is the read index (Ongaro 2014, §6.4): a majority must acknowledge a
   heartbeat that left after the read arrived. (Pre-vote is off here.)
 cluster:
   nodes: [A, B, C]

@@ -4,7 +4,7 @@ aliases: ["A vote that was not durable, cured"]
 lesson: 28
 setting: >
   The same two elections and the same power cut. One setting differs: each node flushes its term, its vote and its
-  entries before it answers.
+  entries before it responds.
 predict: >
   C asks B for its vote again. Does Bob get the seat this time?
 answer: >

@@ -14,7 +14,7 @@ about: >
   A term has at most one leader, because two majorities share a node, and that node votes once. This proof needs the
   node to remember. B had its vote and Ann's entry only in the cache of the operating system. After the power cut it
   follows every rule, and still elects a second leader. So term, vote and entries must be on the disk before a node
-  answers. The price is a flush for each vote and for each batch of entries. (Election timers run out only on request
+  responds. The price is a flush for each vote and for each batch of entries. (Election timers run out only on request
   here, and pre-vote is off.)
 cluster:
   nodes: [A, B, C]
@@ -39,7 +39,7 @@ steps:
     do: { put: { node: A, key: seat, value: Ann, if: { value: null }, as: Ann books } }
     caption: Ann books the seat. A and B have the entry, so it is committed.
     look: [Ann is told]
-    picture: { logs: { say: { copy: copy, Ann is told: { text: Ann gets the seat, tone: good } } } }
+    picture: { logs: { say: { copy: entry, Ann is told: { text: Ann gets the seat, tone: good } } } }
   - do: [{ disk: { node: B, tear: true } }, { kill: B }, { restart: B }]
     caption: B loses its power.
     look: [power cut]
@@ -61,7 +61,7 @@ steps:
     caption: Bob books the seat at C. B and C have the entry, so it is committed too.
     look: [Bob is told]
     until: Bob is told
-    picture: { logs: { say: { second copy: copy, Bob is told: { text: Bob gets the seat, tone: bad } } } }
+    picture: { logs: { say: { second copy: entry, Bob is told: { text: Bob gets the seat, tone: bad } } } }
 label:
   the cut: { action: partition }
   first vote: { node: A, type: receive, name: VOTE_REPLY, peer: B, after: the cut }
@@ -97,7 +97,7 @@ why:
     until: C is answered
     picture:
       logs: { say: { first vote: "A and B: a majority", C is answered: "B and C: a majority" } }
-  - caption: B had answered before its disk had the vote and the entry. So B lost both.
+  - caption: B had responded before its disk had the vote and the entry. So B lost both.
     look: [power cut]
     until: C asks
     picture:
@@ -106,7 +106,7 @@ why:
           power cut: { text: never flushed, note: "the term, the vote and Ann's entry", tone: bad }
 changes:
   - instead: "Nodes do not flush: a power cut makes B forget its vote"
-    what: "Nodes flush before they answer: B remembers it after the power cut"
+    what: "Nodes flush before they respond: B remembers it after the power cut"
     set: { cluster.storage.sync: commit }
     answer: B remembers its vote and refuses C. The seat is sold once.
     before:

@@ -3,18 +3,18 @@ name: Figure 8, an entry on a majority
 lesson: 29
 summary: Two leaders take turns at one index of the log.
 setting: >
-  Five Raft nodes lose many messages. S1 writes x = new, is replaced by S5, and is elected again. Then it copies
-  x = new to a third node.
+  Five Raft nodes lose many messages. S1 writes x = new, is replaced by S5, and is elected again. Then it replicates x =
+  new to a third node.
 predict: x = new is on three of five disks, and the leader knows that. Can it still be lost?
 choices: ["No: a majority has it", Only if one of these disks fails, "Yes: another leader can overwrite it"]
 right: "Yes: another leader can overwrite it"
 answer: x = new was on three of five disks, and S5 overwrites it. So S1 was right not to commit it.
 about: >
   Voters compare the terms of the last entries first. S5's entry has a later term than x = new, so S3 and S4 vote for
-  S5. That is why a leader commits only entries of its own term by counting copies. Older entries are committed
-  together with those. If S1's next entry had reached S3 too, S5 could not have won. No promise is broken: the client
-  was told that its write may or may not have happened. This is figure 8 of the Raft paper (Ongaro and Ousterhout
-  2014), with lost messages in place of crashes. A no-op is the empty entry with which each leader begins its term.
+  S5. That is why a leader commits only entries of its own term by counting replicas. Older entries are committed
+  together with them. If S1's next entry had reached S3 too, S5 could not have won. No promise is broken: the client was
+  told that its write may or may not have happened. This is figure 8 of the Raft paper (Ongaro and Ousterhout 2014),
+  with lost messages in place of crashes. A no-op is the empty entry with which each leader begins its term.
 cluster:
   nodes: [S1, S2, S3, S4, S5]
   requestTimeout: 2s
@@ -32,12 +32,12 @@ steps:
       - rule: { do: drop, message: APPEND, from: S1, to: S4 }
       - rule: { do: drop, message: APPEND, from: S1, to: S5 }
   - do: { put: { node: S1, key: x, value: new, as: write } }
-    caption: S1 leads term 1, and writes x = new. Only S2 gets a copy.
+    caption: S1 leads term 1, and writes x = new. Only S2 gets the entry.
     look: [first copy]
   - do:
       - rule: { do: drop, message: APPEND, from: S5, name: S5 reaches nobody }
       - campaign: { node: S5 }
-    caption: S3 and S4 elect S5, and S1 steps down. Like every new leader, S5 adds a no-op. Its copies are lost.
+    caption: S3 and S4 elect S5, and S1 steps down. Like every new leader, S5 adds a no-op. It reaches nobody.
     look: [rival]
     picture: { logs: { votes: true } }
   - when: { event: { node: S5, type: receive, name: VOTE_REPLY, nth: 4 } }
@@ -51,9 +51,9 @@ steps:
     until: own copy
     picture: { logs: { votes: true } }
     slides:
-      - caption: S1 copies x = new to S3. Now three of five have it, a majority.
+      - caption: S1 replicates x = new to S3. Now three of five have it, a majority.
         look: [third copy]
-        picture: { logs: { say: { third copy: { text: the third copy, tone: good } } } }
+        picture: { logs: { say: { third copy: { text: third replica, tone: good } } } }
   - when: { event: { node: S1, type: receive, name: APPEND_ACK, nth: 2 } }
     do: { note: "x = new is on S1, S2 and S3." }
   - after: 500ms
@@ -74,7 +74,7 @@ steps:
             say:
               S1 answers: { text: refuses, on: mark }
               S2 answers: { text: refuses, on: mark }
-      - caption: S5 copies its entry at index 4 to all others. That replaces x = new and what followed.
+      - caption: S5 sends its entry at index 4 to all others. That replaces x = new and what followed.
         look: [overwritten]
         until: last overwritten
   - after: 500ms
@@ -112,7 +112,7 @@ proof:
       say:
         elected: { text: its last entry was newer, note: than those of S3 and S4 }
 why:
-  - caption: Voters first compare the terms of the last entries. That of S5 beats those of S3 and S4.
+  - caption: Voters first compare the terms of the last entries. S5 has a higher one than S3 and S4.
     look: [S3 answers]
     until: S3 answers
     picture:
@@ -121,7 +121,7 @@ why:
         say:
           S1 answers: { text: "S1 and S2 refuse: term 3 > 2", on: mark }
           S3 answers: { text: "S3 and S4 vote: term 1 < 2", on: mark }
-  - caption: So a leader counts copies only for entries of its own term. x = new is of an older term.
+  - caption: So a leader counts replicas only for entries of its own term. x = new has an older term.
     look: [third copy]
     until: third copy
     picture:

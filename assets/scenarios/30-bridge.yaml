@@ -5,13 +5,13 @@ summary: The leader keeps one link, to a node that the others need.
 setting: >
   A leads five Raft nodes, with pre-vote and check-quorum. Most links have just failed. A reaches only B, the bridge.
   B, C and D reach each other, and E reaches nobody.
-predict: A client writes at C. Is the write acknowledged while the cut lasts?
+predict: A client writes at C. Is the write acknowledged during the partition?
 choices: ["Yes: B passes it on to A", "Yes: a new leader commits it", "No: B stays loyal to A"]
 right: "Yes: a new leader commits it"
-answer: A steps down, because no majority answers it. Then the others can elect a leader, which commits the write.
+answer: A steps down, because no majority responds. Then the others can elect a leader, which commits the write.
 about: >
   With pre-vote, a node that hears a leader supports no other candidate. So B refuses C and D at first, although A
-  cannot commit anything with B alone. Check-quorum ends this: a leader that no majority has answered for two election
+  cannot commit anything with B alone. Check-quorum ends this: a leader that has heard from no majority for two election
   timeouts steps down. It must then fall completely silent, because any message of a leader would keep B loyal. The
   write waits at C, and goes to the new leader. All this takes less than 1.5 seconds.
 cluster:
@@ -86,7 +86,7 @@ proof:
         steps down: { text: old leader steps down, note: no majority answers it, tone: bad }
         answered: { text: "write: ok", tone: good }
 why:
-  - caption: This rule is check-quorum. A leader that no majority answers gives up, and falls silent.
+  - caption: This rule is check-quorum. A leader that hears from no majority steps down, and falls silent.
     look: [steps down]
     until: steps down
     picture:
@@ -108,7 +108,7 @@ changes:
   - instead: "With check-quorum: a leader without a majority steps down"
     what: "Without check-quorum: B still hears A, so it votes for nobody"
     set: { cluster.replication.raft.checkQuorum: false }
-    answer: A stays the leader and keeps B loyal. Nothing is committed while the cut lasts.
+    answer: A stays the leader and keeps B loyal. Nothing is committed during the partition.
     before:
       look: [steps down]
       picture: { links: { say: { steps down: steps down } } }

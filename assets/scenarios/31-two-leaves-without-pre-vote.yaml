@@ -9,7 +9,7 @@ predict: >
 answer: >
   No: every leader is out of reach of one leaf, and that leaf deposes it.
 about: >
-  D asks B for a vote in a higher term. B takes that term, and its next answer tells A that its term is over. If B
+  D asks B for a vote in a higher term. B takes that term, and its next response tells A that its term is over. If B
   wins the election, E hears no leader and does the same through A. If C wins, both do. Nothing is lost, but writes
   get through only between the elections. A majority with perfect links is not enough for plain Raft to keep a leader.
 cluster:

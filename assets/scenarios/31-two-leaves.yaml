@@ -10,10 +10,10 @@ choices: [Never, Once, At each timeout]
 right: Never
 answer: The term never rises. D first asks for pre-votes, and never gets a majority.
 about: >
-  With pre-vote, a node first asks whether it could win, and raises its term only when a majority says yes (Ongaro
-  2014, §9.6). D reaches only B, which hears the leader and says no. So D asks for ever, and disturbs nobody. It gets
-  no entries either, because only the leader sends them. Without pre-vote, B takes the higher term of D, and its next
-  answer tells A that its term is over. If B wins the election, E hears no leader and does the same through A. So a
+  With pre-vote, a node first asks whether it could win, and raises its term only when a majority says yes (Ongaro 2014,
+  §9.6). D reaches only B, which hears the leader and says no. So D asks for ever, and disturbs nobody. It gets no
+  entries either, because only the leader sends them. Without pre-vote, B takes the higher term of D, and its next
+  response tells A that its term is over. If B wins the election, E hears no leader and does the same through A. So a
   majority with perfect links is not enough for plain Raft to keep a leader.
 cluster:
   nodes: [A, B, C, D, E]

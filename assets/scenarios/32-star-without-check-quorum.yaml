@@ -7,12 +7,12 @@ setting: >
 predict: >
   The hub reaches all nodes, so it could lead. Does it take over?
 answer: >
-  No: A stays the leader and commits nothing, for as long as the cut lasts.
+  No: A stays the leader and commits nothing, for as long as the partition lasts.
 about: >
   A's heartbeats keep the election timer of the hub from running out. B, C and D ask for pre-votes, but cannot get a
   majority, so no term rises that could depose A. The write is in two of five logs, and the client is told that it may
-  or may not have happened. Pre-vote protects a leader from disturbance, also a useless one. So it needs check-quorum
-  beside it.
+  or may not have happened. Pre-vote protects a leader from disruption, even a leader that cannot commit. So it must be
+  combined with check-quorum.
 cluster:
   nodes: [A, B, C, D, hub]
   requestTimeout: 2s

@@ -12,8 +12,8 @@ answer: A steps down, and the hub is elected. Only the leader has to reach a maj
 about: >
   Raft does not need a majority whose nodes all reach each other. It needs one node that reaches a majority, and here
   that is the hub. But the hub has no reason to campaign while it gets heartbeats from A. With check-quorum, A notices
-  that only one node answers, and steps down. Then the timer of the hub runs out, and it wins. Without check-quorum,
-  pre-vote protects A from disturbance, although A is useless. So pre-vote needs check-quorum beside it.
+  that only one node responds, and steps down. Then the timer of the hub runs out, and it wins. Without check-quorum,
+  pre-vote protects A from disruption, although A cannot commit. So pre-vote must be combined with check-quorum.
 cluster:
   nodes: [A, B, C, D, hub]
   requestTimeout: 5s
@@ -76,11 +76,11 @@ proof:
       say:
         steps down: { text: old leader steps down, note: it reaches no majority, tone: bad }
 why:
-  - caption: No majority answers A, so it steps down and falls silent. This rule is check-quorum.
+  - caption: A hears from no majority, so it steps down and falls silent. This rule is check-quorum.
     look: [steps down]
     until: steps down
     picture: { links: { say: { steps down: { text: steps down, note: no more heartbeats, tone: bad } } } }
-  - caption: Votes and copies go only between the leader and each follower. So the links of the hub suffice.
+  - caption: Votes and entries go only between the leader and each follower. So the links of the hub suffice.
     look: [elected]
     until: elected
     picture: { links: { votes: true } }

@@ -14,7 +14,7 @@ answer: The payment tells C of the snapshot, so C saves its state first.
 about: >
   Nodes cannot all save their state at the same moment, and they need not. A cut is consistent when it has no receive
   without its send. So every message carries the number of its sender's last snapshot, and a node that sees a newer
-  one saves first (Lai and Yang, 1987). An arrow may begin before the cut and end behind it, but never the other way
+  one saves first (Lai and Yang, 1987). An arrow may begin before the cut and end after it, but never the other way
   round. Before the first slide, B has asked the leader A for the snapshot, and Raft has committed that request.
 cluster:
   nodes: [A, B, C]

@@ -5,16 +5,16 @@ lesson: 34
 summary: The ABD register, with reads of only one round.
 setting: >
   Three nodes form a register that holds v0. A read asks a majority and returns the value with the highest timestamp.
-  Client 1 writes v1 at A, but its copies are slow.
+  Client 1 writes v1 at A, but its messages are slow.
 predict: Client 2 reads v1. After that, client 3 reads. Do the timestamps keep client 3 from reading v0?
 choices: ["Yes, it must read v1", "No, it can read v0", It waits for the write]
 right: No, it can read v0
 answer: Client 3 reads v0. The highest timestamp in its majority is the old one.
 about: >
   This is the register of Attiya, Bar-Noy and Dolev (1995), without the second round of its reads. Only A has v1 so
-  far. Client 2 asks B and A, and returns v1. Then client 3 asks C and B, and returns v0. No single copy could behave
+  far. Client 2 asks B and A, and returns v1. Then client 3 asks C and B, and returns v0. No single node could behave
   like this, so the register is not linearizable. The real algorithm lets a reader finish the write that it has seen:
-  it writes the value back, with the same timestamp, and answers when a majority has it. Every later majority then
+  it writes the value back, with the same timestamp, and responds when a majority has it. Every later majority then
   contains a node with that value or a newer one. The price is a second round for each read. No leader is needed.
 cluster:
   kind: register
@@ -31,13 +31,13 @@ steps:
       - rule: { do: hold, from: C, to: A, name: slow }
   - do: { put: { node: A, key: k, value: v1, client: client 1, as: slow write } }
     background: true
-    caption: To write v1, A asks B for its timestamp, and takes a higher one. The copies of v1 are slow.
+    caption: To write v1, A asks B for its timestamp, and takes a higher one. The messages with v1 are slow.
     look: [write]
     picture: { diagram: { say: { first phase: { text: timestamp?, on: message } } } }
   - when: { event: { node: A, name: stored, key: k } }
     after: 200ms
     do: { get: { node: B, key: k, client: client 2, as: first } }
-    caption: Client 2 reads at B, which asks A. The v1 of A has a higher timestamp than the v0 of B.
+    caption: Client 2 reads at B, which asks A. A's v1 has a higher timestamp than B's v0.
     look: [first answered]
   - do: { get: { node: C, key: k, client: client 3, as: second } }
     caption: Then client 3 reads at C, which asks B. Both have v0.
@@ -73,7 +73,7 @@ picture:
       - { node: B, type: send, name: READ, peer: C }
       - { node: B, type: send, name: WRITE, peer: C }
       - { node: C, type: send, peer: A }
-    words: { READ: "", READ_REPLY: "", WRITE: copy, WRITE_ACK: ok }
+    words: { READ: "", READ_REPLY: "", WRITE: write, WRITE_ACK: ok }
     say:
       first phase: { text: "", on: message }
       slow copy: { text: slow, on: message }
@@ -89,7 +89,7 @@ proof:
         first answered: { text: "2 of 3: A and B", note: B keeps v0 }
         second answered: { text: "2 of 3: B and C", tone: bad }
 why:
-  - caption: The two majorities meet only in B. B has passed v1 on to client 2, but has not stored it.
+  - caption: The two majorities overlap only in B. B has passed v1 on to client 2, but has not stored it.
     look: [first answered, second reply]
     picture:
       diagram:
@@ -100,7 +100,7 @@ changes:
   - instead: A read has one round
     what: A read writes its value back to a majority
     set: { cluster.settings.writeBack: true }
-    answer: Client 2 gets its answer only when a majority has v1, so every later read finds v1.
+    answer: Client 2 gets its response only when a majority has v1, so every later read finds v1.
     label:
       written back: { node: B, name: stored, after: write }
       first copy: { node: B, type: send, name: WRITE, peer: A }

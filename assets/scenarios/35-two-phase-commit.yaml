@@ -12,12 +12,12 @@ right: They wait
 answer: A and B are blocked. They have voted yes, and only the coordinator knows the decision.
 about: >
   This is two-phase commit as in Gray's "Notes on Data Base Operating Systems" (1978). A participant that votes yes
-  gives up its right to abort. It is prepared, and a database keeps the transaction's locks for as long. The
-  transaction is committed when the coordinator has written that to its disk. Asking each other would not help A and B
-  here: both are prepared, and the coordinator may still have aborted, because a vote was lost. A coordinator that has
-  no record of a transaction answers abort (presumed abort: Mohan, Lindsay and Obermarck 1986), so its disk must not
-  forget. Paxos Commit (Gray and Lamport 2006) goes on while a majority of its coordinators runs. The code is the
-  algorithm two-phase-commit.
+  gives up its right to abort. It is prepared, and a database keeps the transaction's locks for as long. The transaction
+  is committed when the coordinator has written that to its disk. Asking each other would not help A and B here: both
+  are prepared, and the coordinator may still have aborted, because a vote was lost. A coordinator that has no record of
+  a transaction responds with abort (presumed abort: Mohan, Lindsay and Obermarck 1986), so its disk must not forget.
+  Paxos Commit (Gray and Lamport 2006) goes on while a majority of its coordinators runs. The code is the algorithm
+  two-phase-commit.
 cluster:
   kind: two-phase-commit
   nodes: [Coordinator, A, B]
@@ -36,7 +36,7 @@ steps:
     look: [crash]
     until: down
     slides:
-      - caption: No decision comes. A and B time out and ask for it, but nobody answers.
+      - caption: No decision comes. A and B time out and ask for it, but nobody responds.
         look: [A waits, B waits]
         until: no answer
         picture:

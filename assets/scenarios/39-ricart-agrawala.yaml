@@ -10,12 +10,12 @@ choices: [A, B, Both at once, Neither]
 right: A
 answer: A enters first. Both requests have timestamp 1, so the name decides.
 about: >
-  This is the algorithm of Ricart and Agrawala, "An Optimal Algorithm for Mutual Exclusion in Computer Networks"
-  (1981). A node answers a request at once, unless it is inside or its own request comes first. Then it defers its OK
-  until it leaves. All nodes order two requests in the same way, by timestamp and then by name, so exactly one of the
-  two defers. No node can know which of two concurrent requests was earlier in real time. With n nodes, an entry costs
-  2(n − 1) messages, and the links need not keep their order. But every node must answer, so one lost message or one
-  crashed node can stop them all. The code is the algorithm ricart-agrawala.
+  This is the algorithm of Ricart and Agrawala, "An Optimal Algorithm for Mutual Exclusion in Computer Networks" (1981).
+  A node responds to a request at once, unless it is inside or its own request comes first. Then it defers its OK until
+  it leaves. All nodes order two requests in the same way, by timestamp and then by name, so exactly one of the two
+  defers. No node can know which of two concurrent requests was earlier in real time. With n nodes, an entry costs 2(n −
+  1) messages, and the links need not keep their order. But every node must respond, so one lost message or one crashed
+  node can stop them all. The code is the algorithm ricart-agrawala.
 cluster: { kind: ricart-agrawala, nodes: [A, B] }
 rarePaths: false
 steps:
@@ -31,7 +31,7 @@ steps:
     look: [A wants]
   - after: 100ms
     do: { end-rule: to A }
-    caption: The request of B arrives. A does not answer it yet.
+    caption: The request of B arrives. A does not respond yet.
     look: [A is asked]
     until: A is asked
   - when: { event: { node: A, type: receive, name: ASK } }

@@ -86,7 +86,7 @@ why:
     picture: { diagram: { say: { N1 asks: "", N2 wins: "", back: comes back } } }
 changes:
   - instead: "The answer of N2 arrives: N1 gives up, because the higher node wins"
-    what: "What N2 sends to N1 is lost: N1 takes N2 for dead, and both lead"
+    what: "N2's messages to N1 are lost: N1 declares N2 dead, and both lead"
     set:
       cluster.settings.links: lossy
       steps.1.do:

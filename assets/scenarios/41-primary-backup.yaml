@@ -4,15 +4,15 @@ aliases: [The backup takes over]
 lesson: 41
 summary: Primary-backup replication, and a primary that falls silent.
 setting: >
-  The primary A copies each write to its backup B, and confirms it to the client when B has answered. If one node hears
-  nothing from the other for too long, it goes on alone.
-predict: A confirms milk. Then A takes eggs, and crashes before it has sent the copy. Is a confirmed write lost?
+  The primary A replicates each write to its backup B, and confirms it to the client when B has responded. If one node
+  hears nothing from the other for too long, it goes on alone.
+predict: A confirms milk. Then A takes eggs, and crashes before it has sent it to B. Is a confirmed write lost?
 choices: ["Yes, milk", "Yes, eggs", "No"]
 right: "No"
 answer: No confirmed write is lost. B takes over with milk, and A has never confirmed eggs.
 about: >
   Primary-backup replication goes back to Alsberg and Day, "A Principle for Resilient Sharing of Distributed
-  Resources" (1976). The client of the second write gets no answer, and must send it again to the new primary. Two
+  Resources" (1976). The client of the second write gets no response, and must send it again to the new primary. Two
   nodes survive one crash only if silence proves a crash, which needs a bound on delays. Without one, B cannot tell a
   dead primary from a slow one (lesson 17), and both may serve clients. This is called split brain. Real systems let a
   third party decide who is the primary, such as a lock service or a shared disk, or they ask a majority as Raft does.
@@ -28,12 +28,12 @@ steps:
     do: { note: Both nodes run. }
   - when: { event: { node: B, type: receive, name: BEAT } }
     do: { act: { node: A, action: write, value: milk } }
-    caption: A copies milk to B. When B has answered, A confirms the write.
+    caption: A replicates milk to B. When B has responded, A confirms the write.
     look: [confirmed]
     until: confirmed
   - when: { event: { node: A, name: output } }
     do: [{ crash: { node: A, sends: 0 } }, { act: { node: A, action: write, value: eggs } }]
-    caption: A takes eggs, and crashes before the copy leaves.
+    caption: A takes eggs, and crashes before it sends the write to B.
     look: [eggs]
     until: down
   - when: { event: { node: B, name: timer } }
@@ -92,7 +92,7 @@ why:
           takeover: { text: no heartbeat, note: A must be down }
 changes:
   - instead: "A has crashed: B is right to take over"
-    what: "The network is only slow: each takes the other for dead, and both are primary"
+    what: "The network is only slow: each declares the other dead, and both are primary"
     set:
       steps.3.do: [{ rule: { do: delay, from: A, by: 3s } }, { act: { node: A, action: write, value: eggs } }]
       steps.4.when: { event: { node: B, type: receive, name: COPY } }
@@ -113,8 +113,8 @@ changes:
           say:
             takeover: { text: "timeout: takes over without eggs", tone: bad }
             alone: { text: "timeout: confirms eggs alone", tone: bad }
-            slow copy: { text: the copy is slow, on: message }
-            late: ignores the copy
+            slow copy: { text: the write is slow, on: message }
+            late: ignores the write
     expect:
       - order: [takeover, alone, late]
       - always: { name: one primary, is: false }

@@ -3,8 +3,8 @@ name: Serializable reads in etcd, cured
 aliases: ["etcd's serializable reads are stale, cured"]
 lesson: 45
 about: >
-  The same cut, with etcd's default reads. Before a node answers, a majority must confirm who leads. The node that is
-  cut off gets no such answer, so its read times out. After the heal it returns the new value.
+  The same partition, with etcd's default reads. Before a node responds, a majority must confirm who leads. The node
+  that is cut off gets no such confirmation, so its read times out. After the heal it returns the new value.
 cluster:
   kind: etcd
   nodes: [A, B, C]

@@ -7,14 +7,14 @@ setting: >
   A leads three etcd nodes, and clients ask for serializable reads. A client writes “old” at A. Then A is cut off,
   and a client writes “new” at B.
 predict: Both writes are acknowledged. Then a client reads at A. What does it get?
-choices: [The old value, The new value, No answer]
+choices: [The old value, The new value, No response]
 right: The old value
 answer: A returns the old value, because a serializable read asks no other node.
 about: >
-  A serializable read of etcd answers from the node's own copy, and asks no other node. So a node that is cut off
-  keeps answering with an old value after the majority has acknowledged a new one. etcd documents this. Its default
-  reads are linearizable. Either of B and C can win the election. If C wins, the scenario asks it to hand over to B. Only
-  the election of B is drawn, and the changing roles of C are not.
+  A serializable read of etcd is served from the node's local state, and asks no other node. So a node that is cut off
+  keeps returning an old value after the majority has acknowledged a new one. etcd documents this. Its default reads are
+  linearizable. Either of B and C can win the election. If C wins, the scenario asks it to transfer the leadership to B.
+  Only the election of B is drawn, and the changing roles of C are not.
 cluster:
   kind: etcd
   nodes: [A, B, C]
@@ -24,7 +24,7 @@ steps:
     repeat: { times: 10, every: 250ms, until: ok }
   - do: { put: { node: A, client: at A, key: k, value: old, as: before } }
     repeat: { times: 10, every: 250ms, until: ok }
-    caption: A client writes “old” at the leader A, which copies it to B and C.
+    caption: A client writes “old” at the leader A, which replicates it to B and C.
     look: [wrote old]
   - do: { isolate: A }
     caption: The network cuts A off.
@@ -37,7 +37,7 @@ steps:
     look: [elected]
   - do: { put: { node: B, client: at B, key: k, value: new, as: during } }
     repeat: { times: 10, every: 250ms, until: ok }
-    caption: A client writes “new” at B. When C confirms its copy, the write is acknowledged.
+    caption: A client writes “new” at B. When C has stored it too, the write is acknowledged.
     look: [wrote new]
   - do: { get: { node: A, client: at A, key: k, as: cut off } }
     caption: Then a client reads at A, and gets “old”.
@@ -88,7 +88,7 @@ picture:
       copy: { text: new, on: message }
       confirmation: *unnamed
       wrote new: { text: "“new”: ok", note: on 2 of 3, tone: good }
-      answered: { text: "read: “{value}”, stale", note: from its own copy, tone: bad }
+      answered: { text: "read: “{value}”, stale", note: from local state, tone: bad }
 proof:
   look: [wrote new, answered]
   until: answered
@@ -98,10 +98,10 @@ why:
   - caption: Writes are safe, because each needs a majority. But a serializable read needs only one node.
     look: [copy, wrote new]
 changes:
-  - instead: "Serializable read: one node answers"
+  - instead: "Serializable read: one node responds"
     what: "Linearizable read: a majority must confirm, and A reaches none"
     set: { cluster.settings.reads: linearizable }
-    answer: With the default reads, A gives no answer rather than an old value.
+    answer: With the default reads, the read times out rather than return an old value.
     before:
       look: [answered]
       picture:

@@ -3,7 +3,7 @@ name: A failover of Redis with Sentinel, cured
 aliases: ["Redis with Sentinel loses writes, cured"]
 lesson: 46
 about: >
-  The same cut, but after each write the client sends WAIT 1, and counts the write as done only when a replica has
+  The same partition, but after each write the client sends WAIT 1, and counts the write as done only when a replica has
   confirmed it. There are still two masters, and the old one's write still vanishes, but its client was never told that
   it had succeeded. This is not a guarantee: the sentinels can promote a replica that lacks a confirmed write.
 cluster:

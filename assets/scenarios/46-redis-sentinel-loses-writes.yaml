@@ -20,7 +20,7 @@ cluster:
   settings: { wait: 0, successor: next }
 steps:
   - do: { call: { node: A, client: at A, request: { kind: add, value: x }, as: before } }
-    caption: A client adds x at the master A, which copies it to its replicas.
+    caption: A client adds x at the master A, which sends it to its replicas.
     look: [add x]
   - when: { event: { type: receive, name: SADD, nth: 2 } }
     do: { isolate: A }
@@ -31,7 +31,7 @@ steps:
     within: 40s
     do: { call: { node: B, client: at B, request: { kind: add, value: y }, as: during } }
     repeat: { times: 10, every: 250ms, until: ok }
-    caption: The sentinels of B and C take A for dead. They are 2 of 3, a majority, and promote B.
+    caption: The sentinels of B and C declare A dead. They are 2 of 3, a majority, and promote B.
     look: [vote, promoted]
     until: promoted
     slides:

@@ -3,8 +3,8 @@ name: A failover of PostgreSQL, cured
 aliases: ["A PostgreSQL failover loses commits, cured"]
 lesson: 47
 about: >
-  The same cut, with synchronous_standby_names set: a commit is acknowledged only when the standby has stored it. So
-  the promoted standby has every acknowledged commit. The price is that the primary acknowledges nothing while its
+  The same partition, with synchronous_standby_names set: a commit is acknowledged only when the standby has stored it.
+  So the promoted standby has every acknowledged commit. The price is that the primary acknowledges nothing while its
   standby is away.
 cluster:
   kind: postgres

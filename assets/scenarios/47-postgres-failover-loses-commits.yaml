@@ -9,7 +9,7 @@ setting: >
 predict: All three commits are acknowledged. Which rows does B have after the network heals?
 choices: ["x, y and z", Only x and z, Only x and y]
 right: Only x and z
-answer: B has only x and z. A acknowledged y before B had a copy, and B was promoted without y.
+answer: B has only x and z. A acknowledged y before it reached B, and B was promoted without y.
 about: >
   By default, PostgreSQL acknowledges a commit as soon as the primary has stored it, and sends its log to the standby
   afterwards. A standby that is promoted keeps what it has received, and begins a history of its own. Commits that had
@@ -67,8 +67,8 @@ picture:
       add x: commit x
       copy of x: { text: x, on: message }
       the cut: A is cut off
-      copy of y: { text: y waits at the cut, on: message }
-      added y: { text: "commit y: acknowledged", note: before B has a copy, tone: good }
+      copy of y: { text: y is held up, on: message }
+      added y: { text: "commit y: acknowledged", note: before B has it, tone: good }
       promoted: promoted without y
       added z: commit z
       answered: { text: "read: {value}", note: y is lost, tone: bad }
@@ -88,7 +88,7 @@ why:
     picture: *late
 changes:
   - instead: "Asynchronous standby: A acknowledges at once"
-    what: "Synchronous standby: A waits until B has a copy"
+    what: "Synchronous standby: A waits until B has the commit"
     set: { cluster.settings.commit: synchronous }
     answer: A never acknowledges y, so no acknowledged commit is lost.
     before:

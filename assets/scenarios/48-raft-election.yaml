@@ -6,16 +6,16 @@ setting: >
   Raft divides time into numbered terms, each with at most one leader. A follower that hears from no leader for a
   while asks for votes. Node A led term 1, but has restarted as a follower.
 predict: B asks A and C for their votes. When does it become the leader?
-choices: [When the first vote arrives, When both votes have arrived, When its first heartbeat is answered]
+choices: [When the first vote arrives, When both votes have arrived, When a heartbeat is acknowledged]
 right: When the first vote arrives
 answer: B leads as soon as the first vote arrives. With its own vote, that is a majority.
 about: >
   This is the election of Ongaro and Ousterhout's "In Search of an Understandable Consensus Algorithm" (2014), §5.2,
   where the request is called RequestVote. A node gives one vote in a term, to the first candidate that asks and whose
   log is at least as up to date as its own. Here all logs are equal. It writes term and vote to its disk before it
-  answers. Any two majorities share a node, so a term has at most one leader. Election timers have random lengths, so
-  that one node usually asks before the others. The leader's first message is an AppendEntries with an empty entry,
-  and lesson 49 shows what becomes of entries. (Election timers run out only on request here, and pre-vote is off.)
+  responds. Any two majorities share a node, so a term has at most one leader. Election timers have random lengths, so
+  that one node usually asks before the others. The leader's first message is an AppendEntries with an empty entry, and
+  lesson 49 shows what becomes of entries. (Election timers run out only on request here, and pre-vote is off.)
 cluster:
   nodes: [A, B, C]
   replication:

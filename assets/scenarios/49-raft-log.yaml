@@ -1,14 +1,15 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Raft copies its log
+name: Raft log replication
+aliases: [Raft copies its log]
 lesson: 49
 summary: A write goes through Raft, one message at a time.
 setting: >
   Each node has a log of numbered entries. It applies an entry only when it knows that the entry is committed, which
   means final. B is the leader, and all logs end with the empty entry 3. B counts who has its last entry.
-predict: A client asks B to write x = tea. When does B answer that it is done?
+predict: A client asks B to write x = tea. When does B acknowledge the write?
 choices: [When B has stored it, When one follower has confirmed it, When both followers have confirmed it]
 right: When one follower has confirmed it
-answer: B answers when one follower has confirmed the entry. With B's own copy, a majority has it.
+answer: B responds when one follower has confirmed the entry. Including B, a majority has it.
 about: >
   This is log replication from Ongaro and Ousterhout's "In Search of an Understandable Consensus Algorithm" (2014),
   §5.3, where the message with the entry is called AppendEntries. It also names the index and the term of the entry
@@ -33,17 +34,17 @@ steps:
       - link: { from: B, to: C, latency: 70ms }
       - link: { from: C, latency: 70ms }
   - do: { put: { node: B, key: x, value: tea, as: write } }
-    caption: A client writes x = tea. B appends entry 4, counts its own copy, and sends the entry to the followers.
+    caption: A client writes x = tea. B appends entry 4, counts itself, and sends the entry to the followers.
     look: [request]
     until: request
     slides:
       - caption: The entry reaches A, which stores it and confirms. Its box is dashed until A knows that it is committed.
         look: [A stores]
         until: A stores
-      - caption: The entry reaches C, which stores it and confirms too. B does not know of either copy yet.
+      - caption: The entry reaches C, which stores it and confirms too. Neither confirmation has reached B yet.
         look: [C stores]
         until: C stores
-      - caption: A's confirmation reaches B. That makes a majority, so B commits, applies the write and answers.
+      - caption: A's confirmation reaches B. That makes a majority, so B commits, applies the write and responds.
         look: [A has it]
         until: A has it
       - caption: C's confirmation reaches B. B notes that C is up to date. The client did not wait for this.

@@ -2,8 +2,8 @@
 name: Causal order in a storm
 about: >
   Every node broadcasts again and again, with causal delivery, while links fail and nodes are killed and paused. Nothing
-  is sent twice by the application, so a lost broadcast keeps back what depends on it for ever; that is allowed. What
-  may never happen is a delivery before one that it depends on.
+  is sent twice by the application, so a lost broadcast blocks the broadcasts that depend on it for ever; that is
+  allowed. But no broadcast may be delivered before one that it depends on.
 cluster:
   nodes: 5
 storm:

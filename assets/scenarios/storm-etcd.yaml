@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: etcd in a storm
 about: >
-  Clients at all three nodes read, write and compare-and-set, while links are cut and slowed, and nodes are killed and
-  paused. With etcd's default reads, each key must be linearizable. With `reads: serializable`, it is not.
+  Clients at all three nodes read, write and compare-and-set, while links are blocked and slowed, and nodes are killed
+  and paused. With etcd's default reads, each key must be linearizable. With `reads: serializable`, it is not.
 cluster:
   kind: etcd
   nodes: [A, B, C]

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Unique ids in a storm
 about: >
-  Clients ask every node for ids while nodes are killed, paused and cut off, their disks lose what was not flushed,
-  and their wall clocks jump. No id may ever be handed out twice. Ids come from a durable counter, so nothing here may
-  touch that; to see what happens without it, play "Crash amnesia".
+  Clients ask every node for ids while nodes are killed, paused and cut off, their disks lose what was not flushed, and
+  their wall clocks jump. No id may ever be handed out twice. Ids come from a durable counter, so none of these faults
+  may cause a duplicate. To see what happens without it, play "Unique numbers and a crash".
 cluster:
   nodes: 5
 load:

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: A store in a storm
 about: >
-  Five nodes, three replicas, two for a write and two for a read. Clients put, get and delete while everything
-  that can happen to a cluster happens to it. No acknowledged write may be lost, and no read may miss one that was
-  acknowledged before it began. In the calm every key is read from all
-  three replicas: read repair is what evens them out today, and it can only mend what is read, so only then
-  is it fair to ask that the replicas agree.
+  Five nodes, with N = 3, R = 2 and W = 2. Clients put, get and delete while nodes, links, disks and clocks fail. No
+  acknowledged write may be lost, and no read may miss one that was acknowledged before it began. In the calm every key
+  is read from all three replicas, because read repair only repairs keys that are read. After that, the replicas must
+  agree.
 cluster:
   nodes: 5
   n: 3

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Membership in a storm
 about: >
-  Seven nodes are killed, paused and cut off from each other, and their messages are lost, repeated and turned round. When
-  the storm is over, all find each other again. Then one is killed for good. Nobody may convict a node that runs and
-  can be reached; everybody must notice the one that is gone.
+  Seven nodes are killed, paused and cut off from each other, and their messages are lost, duplicated and reordered.
+  When the storm is over, all find each other again. Then one is killed for good. No node that is running and reachable
+  may be declared dead, and every node must detect the killed node.
 cluster:
   nodes: 7
 storm:

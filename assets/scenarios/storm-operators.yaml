@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: What operators do to a cluster
 about: >
-  Machines are stopped in peace and started again, one by one or all at once; disks are lost, clocks too; machines never
-  come back, are taken out and replaced under their old names. Deleted keys are forgotten after four seconds, so that old
-  disks come back when others have forgotten. Each run has three of these kinds, so that what is rare happens more than
-  once. Nothing that was acknowledged may be missing, whatever the nodes believe of each other's writes, and in the end
-  every key can be read and written.
+  Machines are stopped gracefully and started again, one by one or all at once; disks are lost, clocks too; machines
+  never come back, are removed and replaced under their old names. Tombstones are purged after four seconds, so that a
+  node can return with keys whose tombstones are gone. Each run has three of these kinds of fault, so that rare
+  combinations occur more often. Nothing that was acknowledged may be missing, whatever the nodes believe of each
+  other's writes, and in the end every key can be read and written.
 cluster:
   nodes: 4
   n: 3

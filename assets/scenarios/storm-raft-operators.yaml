@@ -2,9 +2,9 @@
 name: What operators do to Raft groups
 about: >
   Two Raft groups with three voters each serve reads under a lease, while wall clocks jump. Nodes join, leave and are
-  stopped, disks rot or are lost, and machines never come back. Each run has seven of these kinds. Eventual keys are
-  written beside the strong ones. The strong keys must be linearizable, and after the storm
-  every node must become a member of both groups again.
+  stopped, disks rot or are lost, and machines never come back. Each run has seven of these kinds of fault. Eventual
+  keys are written beside the strong ones. The strong keys must be linearizable, and after the storm every node must
+  become a member of both groups again.
 cluster:
   nodes: 4
   virtualNodes: 2

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Raft in a storm
 about: >
-  Leaders are killed, paused and cut off, and messages are lost, repeated and overtaken. Disks fail, the power goes, and
-  an operator moves the leadership and the votes. The log is so short that a node which was away needs a snapshot. Each
-  run has six of these kinds. Puts, compare-and-set and retries must be linearizable, transactions strictly
-  serializable, and after the storm every node must catch up.
+  Leaders are killed, paused and cut off, and messages are lost, duplicated and reordered. Disks fail, the power goes,
+  and an operator transfers the leadership and changes the voters. The log is so short that a node which was away needs
+  a snapshot. Each run has six of these kinds of fault. Puts, compare-and-set and retries must be linearizable,
+  transactions strictly serializable, and after the storm every node must catch up.
 cluster:
   nodes: 5
   preset: lan

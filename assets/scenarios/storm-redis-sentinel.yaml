@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Redis with Sentinel in a storm
 about: >
-  Clients at all three nodes add numbers to one set, while links are cut. Every acknowledged number
+  Clients at all three nodes add numbers to one set, while the network is partitioned. Every acknowledged number
   should be in the set at the end. This storm is meant to fail: a hunt finds a run in which some are lost.
 cluster:
   kind: redis-sentinel

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Replicas in a storm
 about: >
-  Five nodes, three replicas, two for a write and two for a read. Clients write, read and delete while processes die,
-  the network is cut, clocks go wrong and nodes join and leave. Nobody reads anything in the calm: hints,
-  handover and anti-entropy alone must bring every replica of every key to the same state, and no write that was
+  Five nodes, with N = 3, R = 2 and W = 2. Clients write, read and delete while processes die,
+  the network is partitioned, clocks go wrong and nodes join and leave. Nobody reads anything in the calm: hints,
+  rebalancing and anti-entropy alone must bring every replica of every key to the same state, and no write that was
   acknowledged may be missing.
 cluster:
   nodes: 5

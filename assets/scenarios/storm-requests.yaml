@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Every way to ask a store
 about: >
-  Each request chooses for itself how many copies it waits for, whether stand-ins count, and whether it has a session; some are
-  made again under their names. Meanwhile processes and links fail, but no disk is lost. Reads that must meet a write do, no
-  session goes back in time, a request is carried out once, and in the end everything that was ever acknowledged is there.
+  Each request chooses its own R or W, whether fallback nodes count, and whether it has a causal session. Some are
+  retried with an idempotency key. Meanwhile processes and links fail, but no disk is lost. A read must see each
+  acknowledged write whose quorum overlaps its own. No session may go back in time, a retried request must take effect
+  only once, and no acknowledged write may be lost.
 cluster:
   nodes: 4
   n: 3

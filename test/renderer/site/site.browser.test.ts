@@ -98,7 +98,7 @@ it("tries other settings on a scenario, and opens a column", async () => {
   const { page, problems } = await visits.open(visits.site.hosted);
   const button = (name: string | RegExp) => page.getByRole("button", { name });
   await listScenarios(page);
-  await page.getByText("A read races with a copy").first().click();
+  await page.getByText("A read races with replication").first().click();
   await button("Try other settings…").click();
   for (const setting of [4, 3]) await button(`Remove setting ${setting}`).click();
   await simulateSettings(page);
