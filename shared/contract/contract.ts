@@ -86,7 +86,10 @@ const contextSchema = z.union([
 ]);
 /** Fields of every data command. */
 const asked = {
-  /** Who asks. The name is recorded, and changes no answer: a client sends back its own context and session. */
+  /**
+   * The client's name. It is recorded, and does not affect the response: a client sends back its own context and
+   * session.
+   */
   client: z
     .string()
     .refine((name) => clientPattern.test(name), clientRule)
@@ -96,7 +99,7 @@ const asked = {
   consistency: consistency.optional(),
   /** For a strong request. False: a node that is not the leader refuses it with "not_leader". */
   forward: z.boolean().optional(),
-  /** The session from the previous answer, unchanged. A causal request must not be answered with older data. */
+  /** The session from the previous response, unchanged. A causal request never returns older data. */
   session: sealed("A session", 12_000).optional(),
 };
 /** Fields of every write. */
@@ -145,7 +148,7 @@ export const commandSchemas = {
     settings: z.record(z.string(), z.unknown()).optional(),
     /** Operations a second of the load that starts with the cluster, 0 for none. When absent, as the lab was started. */
     load: z.literal(0).or(loadRate).optional(),
-    /** The nodes that this load asks, like `to` of `load.set`. */
+    /** The nodes to which this load sends requests, like `to` of `load.set`. */
     loadTo: z.enum(loadTargets).optional(),
     /** Only for real servers: the location of your own clients, as `clients.locate` sets it. */
     clientsAt: nodeIdSchema.optional(),
@@ -162,7 +165,7 @@ export const commandSchemas = {
   }),
   /**
    * Ends this cluster and its session, and watches nodes that something else has started. The lab finds the other
-   * members by itself. If no address answers as a node, this cluster goes on.
+   * members by itself. If no address responds as a node, this cluster goes on.
    */
   "cluster.join": z.object({
     /** Each is HOST:PORT, http://HOST:PORT or https://HOST:PORT. All belong to one cluster. */
@@ -186,7 +189,7 @@ export const commandSchemas = {
   "node.pause": node,
   /** Lets a paused node go on. */
   "node.resume": node,
-  /** Ends a node gracefully. A node of the store hands over its keys first. */
+  /** Ends a node gracefully. A node of the store first transfers its keys to their new owners. */
   "node.stop": node,
   /** Starts a node. If it is running, it is killed first. `clock: "lose"` starts it without its clock. */
   "node.restart": z.object({
@@ -223,7 +226,7 @@ export const commandSchemas = {
   /** Describes a node's storage. If the node does not run, its files are read and not changed. */
   "node.storage": z.object({
     node: nodeIdSchema,
-    /** Answers before a long log is checked to its beginning. Ask again while `log.isChecking` is true. */
+    /** Returns before a long log is checked to its beginning. Ask again while `log.isChecking` is true. */
     early: z.boolean().optional(),
   }),
   /** Lists the records of one file or table of the log in their order. `StorageView.log.segments` has the names. */
@@ -234,22 +237,25 @@ export const commandSchemas = {
     after: z.object({ offset: z.number().int(), ordinal: z.number().int() }).optional(),
     limit: z.number().int().min(1).max(1_000),
   }),
-  /** Tells a node's data after a position of its log, and at its end. A long log is indexed first: ask again while the answer is "indexing". */
+  /**
+   * Returns a node's data after a position of its log, and at its end. A long log is indexed first: call again while
+   * the result is "indexing".
+   */
   "node.replay": z.object({
     node: nodeIdSchema,
     /** By default, the end of the log. */
     position: z.number().int().min(0).optional(),
-    /** The rows to tell, as `meaning` of a record names them. */
+    /** The rows to return, as `meaning` of a record names them. */
     rows: z.array(rowName).max(1_000).optional(),
-    /** Records whose rows are also told as they were just before. */
+    /** Records whose rows are also returned as they were just before. */
     changes: z
       .array(rowName.extend({ position: z.number().int(), ordinal: z.number().int() }))
       .max(1_000)
       .optional(),
-    /** Also tells a page of the other rows, after this one. An empty key begins with the first. */
+    /** Also returns a page of the other rows, after this one. An empty key begins with the first. */
     othersAfter: rowName.optional(),
   }),
-  /** Finds the newest record of a key in a node's log. Like `node.replay`, it may answer "indexing". */
+  /** Finds the newest record of a key in a node's log. Like `node.replay`, it may return "indexing". */
   "node.findRecord": z.object({
     node: nodeIdSchema,
     key: z.string(),
@@ -286,12 +292,12 @@ export const commandSchemas = {
   }),
   /** Real servers only: resets the TCP connections that carry bytes on a link. A missing end means every node. */
   "link.reset": z.object({ from: nodeIdSchema.optional(), to: nodeIdSchema.optional() }),
-  /** Real servers only: requests arrive, and their answers are lost. It ends with `share: 0`, or a heal of all. */
+  /** Real servers only: requests arrive, and their responses are lost. It ends with `share: 0`, or a heal of all. */
   "answers.lose": answerLossSchema.extend({ from: nodeIdSchema.optional(), to: nodeIdSchema.optional() }),
   /**
-   * Cuts links and replaces the present partition. `groups` is required for custom partitions, where each group is a
+   * Blocks links and replaces the present partition. `groups` is required for custom partitions, where each group is a
    * side, and optional for the others. `node` is the node to isolate, the node that bridges the sides, or the node
-   * whose outgoing links are cut.
+   * whose outgoing links are blocked.
    */
   "partition.make": z.object({
     kind: z.enum(partitionKinds),
@@ -326,7 +332,7 @@ export const commandSchemas = {
   "load.set": z.object({
     running: z.boolean(),
     opsPerSecond: loadRate.optional(),
-    /** The nodes that it asks; "running" when absent. With "all", it also asks paused and dead nodes. */
+    /** The nodes that get requests; "running" when absent. "all" includes paused and dead nodes. */
     to: z.enum(loadTargets).optional(),
   }),
   /**
@@ -347,13 +353,13 @@ export const commandSchemas = {
   /** Deletes a session. If no other recording of its cluster is kept, the data of the cluster is deleted too. */
   "session.delete": session,
   /**
-   * Checks a session file from elsewhere on this machine and copies it into the lab's folder. With `reuse`, a file
-   * that was imported before is not copied again: the answer is the earlier copy, with its notes.
+   * Checks a session file from elsewhere on this machine and copies it into the lab's data directory. With `reuse`, a
+   * file that was imported before is not copied again: the result is the earlier copy, with its notes.
    */
   "session.import": z.object({ path: z.string(), reuse: z.boolean().optional(), checkLater }),
   /**
-   * Copies a session to a path outside the lab's folder. An exported session at that path is replaced. Any other file
-   * is replaced only with `force`.
+   * Copies a session to a path outside the lab's data directory. An exported session at that path is replaced. Any
+   * other file is replaced only with `force`.
    */
   "session.export": z.object({ session: z.string(), path: z.string(), force: z.boolean().optional() }),
   /** Returns at most `limit` events with id > after, in the order of their ids. */
@@ -376,7 +382,7 @@ export const commandSchemas = {
    */
   "events.ofKey": z.object({ session: z.string(), key: z.string(), before: z.number().int().min(1) }),
   /**
-   * Returns the place of the next event that contains all these words, after the event `from`, or before it with
+   * Returns the position of the next event that contains all these words, after the event `from`, or before it with
    * `backward`. At the end of the session, the search goes on from the other end.
    */
   "events.find": z.object({
@@ -389,7 +395,7 @@ export const commandSchemas = {
   }),
   /** Returns the number of events over time. */
   "events.density": z.object({ session: z.string() }),
-  /** Returns the requests of a whole session, summed for their chart. */
+  /** Returns the requests of a whole session, aggregated for the request chart. */
   "events.requests": z.object({ session: z.string() }),
   /** Returns what happened: requests, faults and what followed. With `since`, only the changes after that revision. */
   "events.outline": z.object({ session: z.string(), since: z.number().int().min(0).optional() }),

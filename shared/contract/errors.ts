@@ -14,7 +14,7 @@ export const labErrorCodes = [
   "bad_session_file",
   /** A newer version of Lightcone has written the data. */
   "newer_version",
-  /** Only 0.4.0 answers with this code; it is a `reason` now. It stays so that programs which name it compile. */
+  /** Only 0.4.0 returns this code; it is a `reason` now. It stays so that programs which name it compile. */
   "unsupported_format",
   /** A port that the lab needs is taken. */
   "port_in_use",
@@ -22,7 +22,7 @@ export const labErrorCodes = [
   "node_failed",
   /** There is no connection to the lab or the node. */
   "unreachable",
-  /** No answer came in time. */
+  /** No response came in time. */
   "timed_out",
   /** The lab or a node has refused. A node's error without a code in this list gets this one. */
   "refused",

@@ -62,16 +62,16 @@ export type ExperimentSource = z.infer<typeof from>;
 const column = z.int().min(0);
 
 export const experimentSchemas = {
-  /** Says what an experiment would play of a session or a scenario, and offers settings. */
+  /** Describes what an experiment would replay from a recording or a scenario, and suggests settings. */
   "experiment.plan": z.object({ from }),
   /**
    * Simulates the same requests and faults as they are, and under each of up to three `settings`, such as "r=1,w=1". It
    * replaces an earlier experiment. Its progress is in the state.
    */
   "experiment.start": z.object({ from, settings: z.array(z.string().max(1_000)).max(100).readonly() }),
-  /** Returns the figures of the runs that have ended. */
+  /** Returns the measurements of the runs that have ended. */
   "experiment.result": z.object({}),
-  /** Stops the experiment, and keeps its figures so far. */
+  /** Stops the experiment, and keeps its measurements so far. */
   "experiment.cancel": z.object({}),
   /** Records the first seed of a column, and returns the id of the recording. The original is column 0. */
   "experiment.record": z.object({ column }),

@@ -20,15 +20,15 @@ export const handSchemas = {
   "hand.set": z.object({ on: z.boolean() }),
   /** Hands a waiting message to its receiver. Like the next four, it returns what waits when the nodes have reacted. */
   "hand.deliver": waitingMessage,
-  /** Loses a waiting message. */
+  /** Drops a waiting message. */
   "hand.drop": waitingMessage,
-  /** Copies a waiting message, so that it waits twice. */
+  /** Duplicates a waiting message, so that it waits twice. */
   "hand.duplicate": waitingMessage,
-  /** Delivers the oldest message until none waits. One whose receiver is down or cut off is lost. */
+  /** Delivers the oldest message until none waits. A message to a node that is down or cut off is lost. */
   "hand.deliverAll": z.object({}),
   /** Lets the nodes' time pass until a new message waits, a request ends, or `ms` are over. By default, 30 s. */
   "hand.passTime": z.object({ ms: z.number().int().min(1).max(passMsMax).optional() }),
-  /** Ends a `hand.deliverAll`, `hand.passTime` or `hand.continue` that is under way. */
+  /** Ends a `hand.deliverAll`, `hand.passTime` or `hand.continue` that is in progress. */
   "hand.cancel": z.object({}),
   /** Lists the steps of a demonstration, by default the live one. `problem` says why they cannot be repeated. */
   "hand.steps": z.object({ from: sessionOrScenario.optional() }),
@@ -41,7 +41,7 @@ export const handSchemas = {
     step: z.number().int().min(0).optional(),
     allowCode: allowCodeSchema,
   }),
-  /** Waits for the answer to a request that `hand.continue` has repeated, by its `number`. */
+  /** Waits for the response to a request that `hand.continue` has repeated, by its `number`. */
   "hand.answer": z.object({ request: z.number().int().min(1) }),
 } as const;
 

@@ -14,7 +14,7 @@ export const snapshotSchemas = {
   "snapshot.list": z.object({}),
   /** Checks that all parts of a snapshot are there and undamaged. */
   "snapshot.verify": named,
-  /** Copies all parts into the lab's data folder. From there, the snapshot can be restored into any cluster. */
+  /** Copies all parts into the lab's data directory. From there, the snapshot can be restored into any cluster. */
   "snapshot.collect": named,
   /** Deletes the parts on the nodes, and the collected copy. */
   "snapshot.delete": named,

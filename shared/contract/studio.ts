@@ -156,9 +156,9 @@ export const studioSchemas = {
   /** Lists the scenarios that the lab can start. */
   "scenario.list": z.object({}),
   /**
-   * Adds a file to the list until the lab ends, in place of an earlier one with this name. `content` is in base64. The
-   * answer has its id, or null when the file is not a scenario. A scenario with a mistake is refused. Its files of code are
-   * looked for beside `path`, or else among the files under `code`, or else in the folder `scenarios` of the lab.
+   * Adds a file to the list until the lab ends, in place of an earlier one with this name. `content` is in base64.
+   * Returns its id, or null when the file is not a scenario. A scenario with a mistake is refused. Its files of code
+   * are looked for beside `path`, or else among the files under `code`, or else in the folder `scenarios` of the lab.
    */
   "scenario.open": z.object({
     name: z.string().min(1).max(1_000),
@@ -189,9 +189,9 @@ export const studioSchemas = {
   "hunt.cancel": z.object({}),
   /** Lists the hunts that `hunt.open` can open. */
   "hunt.list": z.object({}),
-  /** Puts a hunt from the disk into the state: a merged one, a plain one, or the folder with its shards. */
+  /** Loads a hunt into the lab's state. `path` is the folder of a single hunt, of a merged hunt, or of its shards. */
   "hunt.open": z.object({ path: z.string().min(1).max(10_000) }),
-  /** Measures one node against several, on clusters of its own. Progress and results are in the state. */
+  /** Benchmarks clusters of different sizes, which it starts itself. Progress and results are in the state. */
   "speed.start": speedPlanSchema,
   /** Stops the measurement. */
   "speed.cancel": z.object({}),

@@ -113,7 +113,7 @@ export const nodeEvents = {
     clockStore: optional(text),
   },
   /**
-   * The node has loaded its data from the disk: what was read, and what was done about damage, one sentence each. `held`
+   * The node has loaded its data from the disk: what it read, and how it handled damage, one sentence each. `held`
    * has up to 5,000 keys, each followed by its dots, and `more` counts the rest. `heldValues` has versions as key, dot and
    * value, with no value for a tombstone. `longValues` has the beginnings of long ones. Both may leave some out. `seen`
    * has the rest of each key's context.
@@ -154,7 +154,7 @@ export const nodeEvents = {
   "trace-ended": {},
   /**
    * Last event of a graceful life. The sentences say that the leave has failed, and that Raft needs the node's vote.
-   * After a failure, `waitingFor` lists the nodes that still had to take keys or to answer.
+   * After a failure, `waitingFor` lists the nodes that still had to take keys or to respond.
    */
   stop: { failure: optional(text), waitingFor: optional(texts), voteWarning: optional(text) },
   /** op membership: this node's belief about `about` changed. `previous` is null at the first sight of it. */
@@ -401,7 +401,7 @@ export const labEvents = {
   link: { from: text, to: text, settings: jsonObject },
   /** The lab has reset the connections of real servers on a link. A missing end means every node. */
   reset: { from: optional(text), to: optional(text), connections: number },
-  /** Real servers lose answers from now on: `times` of them, or until "end-answer-loss" has this `id`. */
+  /** Real servers lose responses from now on: `times` of them, or until "end-answer-loss" has this `id`. */
   "lose-answers": {
     id: number,
     from: optional(text),
@@ -421,7 +421,7 @@ export const labEvents = {
     id: nullable(number),
     /** Present when message rules ended too. */
     rules: mark,
-    /** Only in some recordings of real servers: what the cut had held. */
+    /** Only in some recordings of real servers: the traffic that the partition had held back. */
     held: optional(object({ bytes: number, connections: number })),
   },
   /** Proof that faults work, recorded at most once a second: totals since each fault began, by ordered pair "a>b". */
@@ -444,9 +444,12 @@ export const labEvents = {
   "end-rule": { name: text },
   /** The node's wall clock is wrong by `offset` ms from now on, and by `drift` millionths more. */
   clock: { node: text, offset: number, drift: number },
-  /** The background load was started, stopped or changed. With `to`, it also asks paused and dead nodes. */
+  /** The background load was started, stopped or changed. With `to`, paused and dead nodes get requests too. */
   load: { running: boolean, opsPerSecond: number, to: optional(oneOf("all")) },
-  /** A load to all nodes has not sent so many requests, because too many were open. At most one a second, and one at its end. */
+  /**
+   * A load to all nodes skipped `count` requests, because too many were in flight. Recorded at most once a second, and
+   * when the load ends.
+   */
   "load-skipped": { count: number },
   /** Messages travel slowly from now on ("slow"), or as fast as they can ("real"). A session begins at real speed. */
   pace: { pace: text },
@@ -498,7 +501,9 @@ export const labEvents = {
   compare: { node: text, with: text },
   /** The lab has sent a request by hand. It is recorded only if the node is paused, or the cluster is joined. */
   "request-sent": sentRequest,
-  /** No answer came for a request that was sent `ms` before. Without `ms`, one that has a "request-sent" was refused. */
+  /**
+   * No response came for a request that was sent `ms` before. Without `ms`, one that has a "request-sent" was refused.
+   */
   "request-failed": { ...sentRequest, ms: optional(number), error: text, definite: optional(boolean) },
   /** A request that was sent `ms` before has ended for its client, with `error` if it failed. It is recorded where the node's events may lack the request, or a part of its time. */
   "request-ended": {
@@ -517,7 +522,7 @@ export const labEvents = {
   "client-times": { answers: list(object({ request: text, sentAt: number, ms: number })) },
   /** The lab is about to write these keys itself. `text` says what for. */
   demonstration: { text, keys: texts },
-  /** The node was sent a request of its kind's own. */
+  /** The node was sent a request that its kind defines. */
   call: { node: text, request: jsonObject },
   /**
    * A property under an algorithm's `always` has become false. It is recorded once, a moment later. `text` has one or two

@@ -35,7 +35,7 @@ export const statusOf = {
   tls_required: 400,
   /** The access token is missing or unknown. */
   unauthorized: 401,
-  /** The node does not answer this machine, `Host` header or web page. */
+  /** The node does not accept requests from this machine, `Host` header or web page. */
   forbidden: 403,
   /** The access token lacks the right for this request. */
   missing_right: 403,
@@ -59,7 +59,7 @@ export const statusOf = {
   internal: 500,
   /** Reserved for a request that the node does not support. */
   not_implemented: 501,
-  /** Too few replicas answered, or no leader took the request. */
+  /** Too few replicas responded, or no leader took the request. */
   quorum_not_met: 503,
   /** The node cannot serve this now. Try again, or ask another. */
   unavailable: 503,

@@ -32,8 +32,8 @@ export const programEvents = {
   /** A client's message was delivered. The op is "get" for one that only reads, "internal" for set-up, otherwise "put". The client sent it `queuedMs` before. */
   request: { ...tracedBody, client: text, type: text, queuedMs: optional(number) },
   /**
-   * The process printed the reply, which may be for a request that another node has got. When the client gave up, this
-   * is on the lane of the request, with the error "timeout" and without a body.
+   * The process printed the reply, which may be for a request that another node has got. When the client timed out,
+   * this is on the lane of the request, with the error "timeout" and without a body.
    */
   reply: { body: optional(text), length: optional(number), client: text, ok: boolean, error: optional(text) },
   /** Lines of stderr. `more` counts lines that were not recorded. */

@@ -25,11 +25,13 @@ export const decided = optional(variants(kinds));
 export type Decided = Variant<typeof kinds>;
 
 export const registerEvents = {
-  /** `decided` says what the node decided on a message, or why it repeats one: its `kind`, and the tags or answers. */
+  /**
+   * `decided` says what the node decided on a message, or why it repeats one: its `kind`, and the tags or responses.
+   */
   send: { decided },
   /** `decided` has the tag that the node had, and the one that it got. */
   stored: { decided },
-  /** `decided` says who has answered. */
+  /** `decided` says which nodes have responded. */
   reply: { decided },
   /** It has `decided` if the node is a majority by itself. */
   request: { decided },

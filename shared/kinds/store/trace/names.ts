@@ -61,15 +61,15 @@ export const storeEvents = {
   /** What the store adds to a reply. `hash` is its causal hash. A strong one names its entry, and the key's version. */
   reply: {
     hash: optional(text),
-    /** Nodes whose answers the coordinator had counted by then, itself included. */
+    /** Nodes whose responses the coordinator had counted by then, itself included. */
     answered: optional(texts),
     /**
-     * In a lab, at the coordinator. `needed` is R or W. `silent` replicas have not answered so far, and `unavailable`
-     * ones cannot. `standIns` are among `answered`. Blocking read repair waits for `holdersNeeded` copies.
+     * In a lab, at the coordinator. `needed` is R or W. `silent` replicas have not responded so far, and `unavailable`
+     * ones cannot. `standIns` are among `answered`. Blocking read repair waits for `holdersNeeded` replicas.
      * `isBeforeWrite`: the quorum is that of the read with which a write with a token begins.
      */
     quorum,
-    /** In a lab, except for its load: the context that the client got, and the dots of the versions in the answer. */
+    /** In a lab, except for its load: the context that the client got, and the dots of the versions in the response. */
     context: optional(texts),
     versions: optional(texts),
     /** In a lab, for a causal request: whether the client's session has seen anything by now. */
@@ -79,9 +79,9 @@ export const storeEvents = {
     index: optional(number),
     version: optional(number),
   },
-  /** op internal: once a second while a leave progresses. `unsent` of the node's `keys` are not handed over yet. */
+  /** op internal: once a second while a leave progresses. `unsent` of the node's `keys` are not transferred yet. */
   "leave-progress": { unsent: number, keys: number, hints: number, waitingFor: texts },
-  /** op membership: this node heard itself called suspect or dead and raised its incarnation. */
+  /** op membership: this node learned that it was suspected or declared dead, and raised its incarnation. */
   refute: { incarnation: number, was: memberStatus },
   /** op consensus, on a lab's real nodes: an operator told the node to start an election, or to recover the groups. */
   ordered: { action: oneOf("campaign", "recover"), options: object({ group: optional(number) }) },
@@ -125,7 +125,9 @@ export const storeEvents = {
   },
   /** op internal: the tree's hashes of these keys did not match the stored data, so the trees are built again. */
   "tree-mismatch": { keys: texts },
-  /** op internal: the ring moves for `about`. `waitingFor` lists nodes that must answer before the move goes on. */
+  /**
+   * op internal: the ring is rebalanced for `about`. `waitingFor` lists nodes that must respond before that goes on.
+   */
   move: {
     about: text,
     kind: oneOf("join", "leave", "rebuild"),
@@ -140,9 +142,12 @@ export const storeEvents = {
   },
   /** op internal: tombstones that every member has agreed to forget. */
   reaped: { keys: texts },
-  /** op internal: this node has dropped its copies of keys that it does not own. All `owners` have confirmed theirs. */
+  /** op internal: this node has dropped keys that it does not own. All `owners` have confirmed that they store them. */
   "cleaned-up": { keys: texts, owners: texts },
-  /** op internal: this node writes the keys that it may have cleaned up under another name, so that it hides no write. */
+  /**
+   * op internal: this node writes the keys that it may have cleaned up under a new actor name, so that it hides no
+   * write.
+   */
   "new-actor": { name: text },
   /** op internal: entries of nodes that left for good were taken out of clocks and contexts. */
   pruned: {
@@ -156,10 +161,10 @@ export const storeEvents = {
    */
   "old-data": { keys: number, became: text, ...holdings },
   /**
-   * op internal: the node's folder is not what its name or its place on the ring assume. The `reasons` are rebuild,
-   * truncate, salvage, restore, lost clock, unflushed and changed ring. `oldKeys` are held back until it has asked its
-   * peers about purges. Further events say whether they are kept or set aside. `isPurgeAssumed`: no peer was able to
-   * report purges. `mayLackWrites`: some keys had no other replica to resync from.
+   * op internal: the node's data directory does not match its actor name or its ring position. The `reasons` are
+   * rebuild, truncate, salvage, restore, lost clock, unflushed and changed ring. `oldKeys` are held back until it has
+   * asked its peers about purges. Further events say whether they are kept or set aside. `isPurgeAssumed`: no peer was
+   * able to report purges. `mayLackWrites`: some keys had no other replica to resync from.
    */
   "start-decision": {
     reasons: texts,
@@ -171,7 +176,7 @@ export const storeEvents = {
   },
   /** op internal: these nodes were removed or lost their data. Writes that only they had acknowledged are gone. */
   "may-be-lost": { nodes: texts },
-  /** op internal: the write of a node that had lost its memory got a new dot, under the node's new name. */
+  /** op internal: the write of a node that had lost its memory got a new dot, under the node's new actor name. */
   renamed: { dot: text, was: text },
   /** op internal: a client's call of a reducer was carried out or refused here. `changed` is the number of rows. */
   reducer: { module: text, reducer: text, ok: boolean, changed: optional(number), error: optional(text) },
@@ -213,24 +218,24 @@ const gossip = { rumours: optional(texts) };
 /** The send and the receive of a message have the same detail, apart from what only a lab records. */
 export const storeMessages = {
   /**
-   * Hashes of the asking side. Level 0: one hash over all shared ranges, named "". Level 1: the root of each range.
-   * From level 2 on: nodes of one range's tree, by prefix (one hexadecimal digit less than `level`), below the nodes
-   * that differ.
+   * Hashes of the initiator. Level 0: one hash over all shared ranges, named "". Level 1: the root of each range. From
+   * level 2 on: nodes of one range's tree, by prefix (one hexadecimal digit less than `level`), below the nodes that
+   * differ.
    */
   COMPARE: { ...exchangeStep, level: number, range: text, asked: record(text), more: optional(number) },
-  /** The hashes that differ, as the answering side has them. An empty list means that all are equal. */
+  /** The hashes that differ, as the responder has them. An empty list means that all are equal. */
   COMPARED: {
     ...exchangeStep,
     level: number,
     range: text,
     differ: record(text),
-    /** Entries of `differ` that are leaves on the answering side. */
+    /** Entries of `differ` that are leaves on the responder. */
     leaves: texts,
     more: optional(number),
   },
   /**
    * The digests of the keys under these leaves. `again`: asked once more after a wait, only about keys that differed,
-   * because writes may have been under way.
+   * because writes may have been in flight.
    */
   COMPARE_KEYS: {
     ...exchangeStep,
@@ -240,11 +245,11 @@ export const storeMessages = {
     again: boolean,
     more: optional(number),
   },
-  /** For each key that differs: the digest in the question, and that of the answering side. */
+  /** For each key that differs: the digest in the request, and the responder's digest. */
   COMPARED_KEYS: { ...exchangeStep, range: text, differ: record(pair(text, text)), more: optional(number) },
-  /** Carries the asking side's states of keys that differ. */
+  /** Carries the initiator's states of keys that differ. */
   REPAIR: { ...exchangeStep, keys: texts, ...batch },
-  /** Answers REPAIR, with the states of which this side knew more. */
+  /** The response to REPAIR, with the states that have versions which the initiator lacks. */
   REPAIRED: { ...exchangeStep, keys: texts, ...batch },
   /** Refuses a comparison or a cleanup: the two nodes see different rings, or the owner's log is less durable. */
   DECLINE: { ...exchangeStep, reason: oneOf("ring", "durability") },
@@ -253,26 +258,26 @@ export const storeMessages = {
    * write.
    */
   OFFER: { ...exchangeStep, keys: texts },
-  /** Answers OFFER with the keys that the owner needs. */
+  /** The response to OFFER, with the keys that the owner needs. */
   WANTED: { ...exchangeStep, keys: texts },
   /** Probes whether a node is alive. */
   PING: gossip,
-  /** Answers a probe. */
+  /** The response to a probe. */
   ACK: gossip,
   /** Asks a node to probe a third one. */
   PING_REQ: gossip,
-  /** Answers PING_REQ: the third node was silent. */
+  /** The response to PING_REQ: the third node was silent. */
   NACK: gossip,
   /** Spreads rumours about members. */
   GOSSIP: gossip,
   /** Carries all members that the sender knows, and asks for the receiver's. */
   JOIN: { members: texts },
-  /** Answers JOIN. */
+  /** The response to JOIN. */
   JOIN_REPLY: { members: texts },
   /** Spreads the nodes' phases on the ring. */
   TOPOLOGY: { epoch: number, records: texts },
   /**
-   * Copies a write to a replica, or to a stand-in for the owner `hintFor`. In a lab, its send has the dots of its
+   * Sends a write to a replica, or to a fallback node for the owner `hintFor`. In a lab, its send has the dots of its
    * `versions`. If it changes no version, its receive has `ignored`, with the dots that the node `had` and `got`.
    */
   REPLICATE: { hintFor: optional(text), versions, ignored },
@@ -280,17 +285,17 @@ export const storeMessages = {
   REPLICATE_ACK: { hintFor: optional(text) },
   /** Asks a replica for its versions of a key. */
   READ: { insteadOf: optional(text) },
-  /** Answers READ. */
+  /** The response to READ. */
   READ_REPLY: { insteadOf: optional(text), versions },
   /** Asks whether these tombstones may be forgotten. */
   REAP_ASK: { keys: texts },
-  /** Answers REAP_ASK. */
+  /** The response to REAP_ASK. */
   REAP_ANSWER: { keys: texts },
   /** All members have agreed to forget these tombstones. */
   REAP: { keys: texts },
   /** Asks whether the clock entries of nodes that left may be forgotten. */
   PRUNE_ASK: { keys: texts },
-  /** Answers PRUNE_ASK. */
+  /** The response to PRUNE_ASK. */
   PRUNE_ANSWER: { keys: texts },
   /** All members have agreed to forget those entries. */
   PRUNE: { keys: texts },
@@ -312,7 +317,7 @@ export const storeMessages = {
   ORDER: { origin: text, number, position: number },
   /** Passes a client's request to an owner of its key. */
   FORWARD: {},
-  /** Answers FORWARD. In a lab, its send has fields of a "reply". */
+  /** The response to FORWARD. In a lab, its send has fields of a "reply". */
   FORWARD_REPLY: {
     error: optional(text),
     answered: optional(texts),
@@ -324,18 +329,18 @@ export const storeMessages = {
   STALE: {},
   /** Carries keys to a new owner. */
   HANDOVER: batch,
-  /** Answers HANDOVER. */
+  /** The response to HANDOVER. */
   HANDOVER_ACK: {},
   /** The sender has sent all its keys for a change of the ring. */
   HANDOVER_DONE: {},
-  /** Answers HANDOVER_DONE. */
+  /** The response to HANDOVER_DONE. */
   HANDOVER_DONE_ACK: {},
-  /** Carries writes that a stand-in has kept. */
+  /** Carries writes that a fallback node has kept. */
   HINTS: batch,
-  /** Answers HINTS. */
+  /** The response to HINTS. */
   HINTS_ACK: {},
   /** Asks a node about its part of a cluster snapshot. */
   PART_ASK: {},
-  /** Answers PART_ASK. */
+  /** The response to PART_ASK. */
   PART_REPLY: {},
 };

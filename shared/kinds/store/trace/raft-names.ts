@@ -32,7 +32,7 @@ const carriedEntry = { term: number, key: optional(text), value: optional(text),
 export type CarriedEntry = Written<typeof carriedEntry>;
 
 export const raftEvents = {
-  /** The node founded the groups, or learned of them. `splits` are the first keys of the groups after group 0. */
+  /** The node formed the groups, or learned of them. `splits` are the first keys of the groups after group 0. */
   "raft-charter": { charter: text, generation: number, splits: texts },
   /**
    * The whole log of a group: at the `start` of a life or a member, after a `snapshot` replaced it, after it was
@@ -97,9 +97,9 @@ export const raftEvents = {
   "raft-amnesia": { member: text, why: text },
   /** An invariant is broken. The node takes no part in this group until it is restarted. */
   "raft-violation": { group: number, invariant: text, why: text },
-  /** An operator has recovered. The node gives up its log of these groups, and takes the data of the recovery. */
+  /** An operator has recovered. The node abandons its log of these groups, and takes the data of the recovery. */
   "raft-recovery": { generation: number, groups: list(number) },
-  /** `node` belongs to groups that were founded apart from this node's. */
+  /** `node` belongs to groups that were formed separately from this node's. */
   "raft-rival": { node: text },
   /** A client asked for something other than a put, get or delete. `keys` are the strong keys that it may write. */
   "raft-request": {
@@ -112,7 +112,7 @@ export const raftEvents = {
     action: optional(text),
     options: optional(record(json)),
   },
-  /** The answer to a "raft-request" has left. `definite`: it has failed, and certainly had no effect. */
+  /** The response to a "raft-request" has left. `definite`: it has failed, and certainly had no effect. */
   "raft-reply": { request: text, ok: boolean, error: optional(text), definite: optional(boolean), decided },
   /** What Raft adds to the reply of a strong put, get or delete. */
   reply: { decided },
@@ -130,7 +130,9 @@ export const raftMessages = {
   RAFT_HELLO: { member: text, charter: nullable(text) },
   /** Asks whether the receiver would vote for the sender, without raising the term. */
   PRE_VOTE: { ...logEnd, round: number, decided },
-  /** Answers PRE_VOTE. `refusal` is the sender's reason: "newer-term", "leads", "hears-leader" or "newer-log". */
+  /**
+   * The response to PRE_VOTE. `refusal` is the sender's reason: "newer-term", "leads", "hears-leader" or "newer-log".
+   */
   PRE_VOTE_REPLY: { ...ofGroup, round: number, ...voteAnswer },
   /** A candidate asks for a vote: RequestVote in the paper. */
   VOTE: { ...logEnd, transfer: boolean, decided },
@@ -154,7 +156,7 @@ export const raftMessages = {
   APPEND_REJECT: { ...ofGroup, previousIndex: number, hintIndex: number, hintTerm: number },
   /** The leader shows that it is alive, or confirms its lead for reads. */
   HEARTBEAT: { ...ofGroup, round: number, commit: number },
-  /** Answers HEARTBEAT. */
+  /** The response to HEARTBEAT. */
   HEARTBEAT_ACK: { ...ofGroup, round: number },
   /** The leader says how far the log is committed. */
   COMMIT: { ...ofGroup, commit: number },
@@ -162,7 +164,7 @@ export const raftMessages = {
   SNAPSHOT: { ...ofGroup, index: number, number, total: number },
   /** Asks for the chunk `next`. */
   SNAPSHOT_ACK: { ...ofGroup, transfer: number, next: number },
-  /** The leader hands over, and tells the receiver to start an election. */
+  /** The leader transfers the leadership, and tells the receiver to start an election. */
   TIMEOUT_NOW: logEnd,
   /** Refuses TIMEOUT_NOW. */
   NOT_READY: ofGroup,
@@ -172,7 +174,7 @@ export const raftMessages = {
   PROPOSE: { ...ofGroup, requests: texts, decided },
   /** Asks the leader which entry a read must wait for. */
   READ_INDEX: { ...ofGroup, life: number, number },
-  /** Answers READ_INDEX. */
+  /** The response to READ_INDEX. */
   READ_INDEX_REPLY: { ...ofGroup, life: number, number, index: number, decided },
   /** Passes an operator's command, such as a transfer, to the leader. */
   STEER: { ...ofGroup, order: text },

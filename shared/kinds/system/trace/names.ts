@@ -51,10 +51,10 @@ export const systemEvents = {
   /** On the receiver's lane: the lab has read bytes whose sender it could not find. `first` is the name of a send. */
   "unknown-sender": { ...transfer, first: text },
   /**
-   * On the lane of the node that has answered `request`: the lab has thrown the answer away. `loss` is the id of the lab's
-   * "lose-answers". `caller` is the node that had dialled, or with `ofClient` the client's location. `effect`: whether
-   * the request has changed something for good. `actualEffect`: only for a "write" whose reply proves that it changed
-   * nothing, such as a DEL of 0 keys. It is "unknown" if a possible write came with it.
+   * On the lane of the node that has responded to `request`: the lab has dropped the response. `loss` is the id of the
+   * lab's "lose-answers". `caller` is the node that had dialled, or with `ofClient` the client's location. `effect`:
+   * whether the request has changed something for good. `actualEffect`: only for a "write" whose reply proves that it
+   * changed nothing, such as a DEL of 0 keys. It is "unknown" if a possible write came with it.
    */
   "answer-lost": {
     loss: number,
@@ -70,7 +70,7 @@ export const systemEvents = {
   },
   /** Each life of a node begins with it. */
   start: {},
-  /** A sample of what the node believes. Recorded when it differs from the last one. Null: it does not answer. */
+  /** A sample of what the node believes. Recorded when it differs from the last one. Null: it does not respond. */
   role: { role: nullable(text) },
   /**
    * A client begins an operation, on the lane of its location. The op is "get" for "get" and "read", "delete" for
