@@ -21,9 +21,9 @@ function notJudged(name: ModelName, unjudged: readonly Operation[]): string {
     name !== "kv"
       ? "only the model kv judges conditions"
       : unjudged[0]!.if === "unrecorded"
-        ? "the session does not record conditions"
-        : "the answers do not show which write has the expected version";
-  return `The condition of ${plural(unjudged.length, "write")} was not judged, because ${why}: ${did(unjudged[0]!)}. All other answers are explained.`;
+        ? "the recording does not contain conditions"
+        : "the responses do not show which write has the expected version";
+  return `The condition of ${plural(unjudged.length, "write")} was not judged, because ${why}: ${did(unjudged[0]!)}. The model explains all other responses.`;
 }
 
 /** A proof shows a failure as the history has it, not as the answer that it stands for. */

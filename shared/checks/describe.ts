@@ -174,7 +174,7 @@ export function verdictsOf(checker: string, operations: number) {
     withGap(gap: string, onGap: ModelOptions["onGap"]): Verdict {
       if (onGap === undefined) return unknown(gap);
       onGap(gap);
-      return valid("The model explains every answer.");
+      return valid("The model explains every response.");
     },
     outOfTime: () =>
       unknown("The limits were reached before the check was done; allow it more time or memory."),

@@ -18,7 +18,8 @@ const isRight = (operation: Operation): boolean =>
 export function checkEcho(history: History, limits: Limits): Verdict {
   const verdicts = verdictsOf("echo", history.length);
   const answered = history.filter(({ outcome }) => outcome === "ok");
-  if (answered.length === 0) return verdicts.unknown("No echo was answered, so there is nothing to compare.");
+  if (answered.length === 0)
+    return verdicts.unknown("No echo got a response, so there is nothing to compare.");
   return inTime(verdicts, limits, (tick) => {
     const wrong = answered.filter((operation) => {
       tick();
@@ -26,12 +27,12 @@ export function checkEcho(history: History, limits: Limits): Verdict {
     });
     if (wrong.length > 0) return verdicts.refuted(changed(wrong[0]!, wrong.length));
     if (answered.every(({ input }) => input === null))
-      return verdicts.unknown("No answered request has a value, so there is nothing to compare.");
+      return verdicts.unknown("No successful request has a value, so there is nothing to compare.");
     const unanswered = history.length - answered.length;
     return verdicts.valid(
       unanswered === 0
-        ? `Every request came back unchanged: ${plural(answered.length, "answer")}.`
-        : `${answered.length} of ${history.length} requests came back unchanged, and ${unanswered} got an error or no answer.`,
+        ? `Every request came back unchanged: ${plural(answered.length, "response")}.`
+        : `${answered.length} of ${history.length} requests came back unchanged, and ${unanswered} got an error or no response.`,
     );
   });
 }

@@ -112,7 +112,7 @@ const others = {
   ),
   "g-counter": eventualCounter(
     "g-counter",
-    "A counter that may be stale for a while: every final read is the sum of the additions, and every other read that of some.",
+    "A counter that may be stale for a while: every final read is the sum of all additions, and every other read is the sum of some of them.",
   ),
   "pn-counter": eventualCounter(
     "pn-counter",
@@ -121,11 +121,11 @@ const others = {
   "unique-ids": other(
     "unique-ids",
     uniqueIdsFunctions,
-    "Ids that are handed out: none twice.",
+    "Generated ids: no id is handed out twice.",
     checkUniqueIds,
     { takesInitial: false },
   ),
-  echo: other("echo", ["echo"], "Every answer repeats its request.", checkEcho, { takesInitial: false }),
+  echo: other("echo", ["echo"], "Every response repeats its request.", checkEcho, { takesInitial: false }),
   broadcast: eventualSet("broadcast", ["broadcast", "read"], "Every message reaches every node in the end."),
   "g-set": eventualSet(
     "g-set",
@@ -151,7 +151,7 @@ const others = {
   kafka: other(
     "kafka",
     kafkaFunctions,
-    "Logs by key: no message lost, doubled, skipped or out of order.",
+    "Logs by key: no message is lost, duplicated, skipped or out of order.",
     checkKafka,
     { takesInitial: false },
   ),

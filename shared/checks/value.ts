@@ -56,7 +56,7 @@ function digitsOf(text: string): { readonly digits: string; readonly exponent: n
   const digits = all.replace(/0+$/, "");
   if (digits === "") return { digits: "0", exponent: 0 };
   const exponent = Number(power) - fraction.length + (all.length - digits.length);
-  if (Math.abs(exponent) > exponentMax) throw new Error(`the number ${text} is out of any range`);
+  if (Math.abs(exponent) > exponentMax) throw new Error(`the number ${text} is out of range`);
   return { digits: `${sign === "-" ? "-" : ""}${digits}`, exponent };
 }
 

@@ -7,7 +7,7 @@ import { startsCluster } from "../trace/cluster.ts";
 /** What the cluster did. The other kinds have no plainer words than those of the checker. */
 const deeds: Partial<Record<AnomalyKind, string>> = {
   lost: "lost a write",
-  stale: "answered a read with stale data",
+  stale: "returned stale data to a read",
   doubled: "showed a value twice",
   aborted: "showed a write that had failed",
   miscounted: "counted wrong",

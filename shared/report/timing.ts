@@ -39,8 +39,7 @@ export const labelled = (label: string, texts: readonly string[]): Row[] =>
 /** A few lines for a terminal. */
 export function timingRows({ latencies, errors }: Timing): Row[] {
   const slow = latencies.map(
-    ({ f, median, p99, max }) =>
-      `${f}: median ${msText(median)}, 99 % ${msText(p99)}, slowest ${msText(max)}`,
+    ({ f, median, p99, max }) => `${f}: median ${msText(median)}, p99 ${msText(p99)}, slowest ${msText(max)}`,
   );
   const failed = errors.map(
     (each) =>

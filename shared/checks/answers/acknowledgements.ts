@@ -11,6 +11,6 @@ export function unjudgedAnswers(writes: History): string[] {
   const telling = writes.filter(saysMore);
   if (telling.length === 0) return [];
   return [
-    `${plural(telling.length, "answer was", "answers were")} not judged, because the model does not know what such an answer means: ${did(telling[0]!)}.`,
+    `${plural(telling.length, "response was", "responses were")} not judged, because the model does not know what such a response means: ${did(telling[0]!)}.`,
   ];
 }

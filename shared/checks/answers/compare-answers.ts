@@ -51,7 +51,7 @@ function refusal(operation: Operation): Error {
   const { f, output } = operation;
   const advice =
     f === "cas"
-      ? "a cas answers true, false or its own [from, to]"
+      ? "a cas returns true, false or its own [from, to]"
       : output === false
         ? "if it did not happen, record it as fail"
         : "its ok must repeat the value, or have none";
@@ -76,7 +76,7 @@ function compared(operation: Operation, model: string, notes: Map<string, string
   if (isAcknowledgement(operation) || isJudged(operation, model)) return operation;
   if (!agrees(operation)) {
     if (isAmbiguous(operation)) throw refusal(operation);
-    note(`The answers to ${f} were not checked, such as ${inShort(output)} (${placeOf(operation)}).`);
+    note(`The responses to ${f} were not checked, such as ${inShort(output)} (${placeOf(operation)}).`);
   }
   return { ...operation, output: null };
 }

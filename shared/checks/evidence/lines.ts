@@ -38,7 +38,7 @@ export function evidenceRows(evidence: Evidence): (readonly [label: string, text
   const readers =
     readFinally.length > namedMax ? `${readFinally.length} readers` : listed(readFinally.toSorted());
   const finals = [
-    readFinally.length === 0 ? [] : `answered by ${readers}`,
+    readFinally.length === 0 ? [] : `completed by ${readers}`,
     finalReads ? results(finalReads) : [],
   ];
   const rows = [

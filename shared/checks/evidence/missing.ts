@@ -127,7 +127,7 @@ function kindsWithoutSuccess({ history, answers, faults, isReplay }: Observed): 
       .filter(isGap)
       .map(
         ([kind, all]) =>
-          `No ${kind} succeeded at the end, in ${plural(all.length, "attempt")}, ${when}: find out why${all.every(isOwnRefusal) ? ", or return an answer where a refusal is right" : ""}.${lastError(all)}`,
+          `No ${kind} succeeded at the end, in ${plural(all.length, "attempt")}, ${when}: find out why${all.every(isOwnRefusal) ? ", or return a value where a refusal is expected" : ""}.${lastError(all)}`,
       ),
   ];
 }
@@ -157,12 +157,12 @@ function unansweredFinalReads({ answers, nodes }: Observed): string[] | null {
   if (open.length === 0) return null;
   const since = open.slice(0, namedMax).map(([reader]) => {
     const last = answers.findLast((each) => readerOf(each) === reader && each.outcome === "ok");
-    return `${reader} ${last === undefined ? "never answered" : `last answered at ${seconds(last)}`}`;
+    return `${reader} ${last === undefined ? "never responded" : `last responded at ${seconds(last)}`}`;
   });
   const who = some(open.map(([reader]) => reader));
   const error = lastError(open.flatMap(([, reads]) => reads));
   return [
-    `A final read got no answer from ${who}, so nothing shows what ${open.length === 1 ? "it holds" : "they hold"} (${since.join(", ")}): find out why, or allow more time to recover.${error}`,
+    `A final read got no response from ${who}, so nothing shows what ${open.length === 1 ? "it holds" : "they hold"} (${since.join(", ")}): find out why, or allow more time to recover.${error}`,
   ];
 }
 
@@ -204,11 +204,11 @@ function unreadKeys({ history, answers, faults }: Observed): string[] {
   if (unread.length === 0)
     return lastRead.size > 0
       ? []
-      : ["No read was answered, so nothing shows what the system holds: let a client read at the end."];
+      : ["No read succeeded, so nothing shows what the system holds: let a client read at the end."];
   const keys = unread.flatMap(([key]) => key ?? []);
   const what =
     keys.length === 0
-      ? "What was written was"
+      ? "The written data was"
       : `${keys.length === 1 ? "Key" : "Keys"} ${some(keys)} ${keys.length === 1 ? "was written, but" : "were written, but"}`;
   const isOfFaults = unread.some(([key]) => (lastRead.get(key)?.invoked ?? Infinity) < healed);
   const when = hasFinals ? "in a final read" : isOfFaults ? "after the last fault" : "afterwards";
@@ -226,7 +226,7 @@ function untestedFaults({ faults, tested, missing = [], isReplay }: Observed): s
   const names = some([...new Set(faults.map(({ name }) => name))]);
   const why = faults.every(({ impact }) => impact === "idle")
     ? "stopped a message"
-    : "met an operation of a client after the first write";
+    : "overlapped a client operation after the first write";
   return [
     `No fault ${why}, so none has tested anything (${names}): let the load run during the faults, or raise its rate.`,
   ];

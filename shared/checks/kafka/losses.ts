@@ -48,7 +48,7 @@ export function lossesIn(
   let doubt =
     unpolled === 0
       ? null
-      : `No final poll was answered after ${plural(unpolled, "acknowledged message")}, so nothing shows what became of ${unpolled === 1 ? "it" : "them"}.`;
+      : `No final poll succeeded after ${plural(unpolled, "acknowledged message")}, so nothing shows what became of ${unpolled === 1 ? "it" : "them"}.`;
   const finalPolls = new Set(polls);
   const lastOperations = new Map(history.map((operation) => [operation.process, operation]));
   for (const final of maelstromRules ? [] : finals) {

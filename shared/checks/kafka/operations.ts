@@ -114,7 +114,7 @@ export function refuseOtherShapes(operation: Operation): void {
   const keys = keysOf(operation);
   if (isListing(operation)) offsetsIn(operation, "output");
   else if (output !== null && !(isList(output) && isSameSet(output.map(nameOf), keys)))
-    throw wrongShape(operation, "output", "with the keys of its request, or with {key: offset}");
+    throw wrongShape(operation, "output", "the keys of its request, or {key: offset}");
 }
 
 const isSameSet = (a: readonly string[], b: readonly string[]): boolean =>

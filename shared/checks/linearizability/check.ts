@@ -56,7 +56,7 @@ export function checkLinearizable(
   const about = { checker: model.name, operations: history.length };
   if (found === "valid") {
     const keys = objects.size > 1 ? ` on ${objects.size} keys` : "";
-    const summary = `Linearizable: ${plural(history.length, "operation")}${keys} can be put in an order that explains every answer.`;
+    const summary = `Linearizable: ${plural(history.length, "operation")}${keys} can be put in an order that explains every response.`;
     return { ...about, verdict: "valid", summary };
   }
   if ("open" in found) return { ...about, verdict: "unknown", summary: gaveUp(found, limits, objects) };

@@ -127,7 +127,7 @@ function actionOf({ amount, answer }: Request, { stateOf, adding }: Counting, { 
 function compileUnder(convention: Convention): Model["compile"] {
   return (operations, pace, _isExact, initial = 0) => {
     if (!isFinite(initial))
-      throw new Error(`A counter stands at a number at first, not at ${canonical(initial)}.`);
+      throw new Error(`The initial value of a counter must be a number, not ${canonical(initial)}.`);
     const requests = operations.map((operation) => requestOf(operation, convention));
     const amounts = [initial];
     for (const { amount, answer } of requests) amounts.push(amount ?? 0, answer ?? 0);
@@ -152,7 +152,7 @@ function conventions(history: History): readonly (readonly [Model, string])[] {
   const under = (value: Convention["value"], other: Convention["value"]) =>
     [
       { ...counter, compile: compileUnder({ functions, value }) },
-      `The answers of ${listed(functions)} are taken as the ${value} value of the counter. No order explains them as the ${other} value either.`,
+      `The results of ${listed(functions)} are taken as the ${value} value of the counter. No order explains them as the ${other} value either.`,
     ] as const;
   return [under("new", "old"), under("old", "new")];
 }
@@ -161,7 +161,7 @@ export const counter: Model = {
   name: "counter",
   isCumulative: true,
   description:
-    "A number, 0 at first: add(n), inc() or inc(n), read() → number; n may be negative. Additions may answer the new or the old value.",
+    "A number, 0 at first: add(n), inc() or inc(n), read() → number; n may be negative. Additions may return the new or the old value.",
   verify,
   compile: compileUnder({ functions: [], value: "new" }),
   conventions,

@@ -150,7 +150,7 @@ export function unknownFunction(model: string, functions: readonly string[], ope
 
 export function wrongShape(operation: Operation, what: "input" | "output", wanted: string): Error {
   const found = canonical(what === "input" ? operation.input : operation.output);
-  const verb = what === "input" ? "takes" : "answers";
+  const verb = what === "input" ? "takes" : "returns";
   return new Error(
     `${anOperation(operation)} ${verb} ${wanted}, not ${shortened(found)} (${placeOf(operation)}).`,
   );
@@ -179,15 +179,15 @@ export function verifyAcknowledgement(operation: Operation): void {
   const advice =
     output === false
       ? "if it had no effect, record it as fail"
-      : "let the answer repeat the request, or leave it out";
+      : "let the response repeat the request, or leave it out";
   throw new Error(
-    `${anOperation(operation)}${request} cannot be answered with ${shortened(canonical(output))} (${placeOf(operation)}): ${advice}.`,
+    `${anOperation(operation)}${request} cannot return ${shortened(canonical(output))} (${placeOf(operation)}): ${advice}.`,
   );
 }
 
 /** The error for an initial value that the model does not accept. */
 export const wrongInitial = (wanted: string, initial: Value): Error =>
-  new Error(`What this model holds at first is ${wanted}, not ${shortened(canonical(initial))}.`);
+  new Error(`The initial value of this model must be ${wanted}, not ${shortened(canonical(initial))}.`);
 
 export function keyMissing(model: string, operation: Operation): Error {
   return new Error(`${anOperation(operation)} of the model "${model}" needs a key (${placeOf(operation)}).`);

@@ -148,7 +148,7 @@ export const register = registerModel(
 
 export const registerCas = registerModel(
   "register-cas",
-  "One value, null at first: write(value), read() → value, cas([from, to]), which answers false when it found another value.",
+  "One value, null at first: write(value), read() → value, cas([from, to]), which returns false when it found another value.",
   ["read", "write", "cas"],
   false,
 );

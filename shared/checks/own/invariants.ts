@@ -28,7 +28,7 @@ const guarded: object = Object.defineProperties(
   Object.fromEntries(
     Object.entries(misnomers).map(([field, right]) => {
       const get = () => {
-        throw new TypeError(`an operation has no field "${field}", but ${right}`);
+        throw new TypeError(`an operation has no field "${field}": use ${right}`);
       };
       return [field, { get }];
     }),

@@ -117,7 +117,10 @@ function modelPart(history: History, model: SequentialModel, limits: Limits): Pa
   if (verdict.verdict !== "valid") return [verdict];
   const holds = { ...verdict, summary: "linearizability" };
   if (!exercise.hasCompared)
-    return [holds, "The model was compared with no answer, so it could not fail: let step return an output."];
+    return [
+      holds,
+      "The model was not compared with any response, so it could not fail: let step return an output.",
+    ];
   return exercise.hasChanged ? [holds] : [holds, unchanged];
 }
 

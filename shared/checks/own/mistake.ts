@@ -60,7 +60,7 @@ export function asJson(given: unknown, name: string, at?: unknown): Json {
     }
     const what = isDeep ? "a value that contains itself" : kindOfValue(value);
     throw new Mistake(
-      `${name} has returned ${what}, which is not JSON: use texts, numbers, lists and plain objects`,
+      `${name} has returned ${what}, which is not JSON: use strings, numbers, lists and plain objects`,
       at,
     );
   };

@@ -93,7 +93,7 @@ class EdnParser {
 
   /** Reads the value that must follow. `before` is what stands before it. */
   #next(before: string): Value {
-    if (!this.#skip()) throw new Error(`nothing stands after ${before}`);
+    if (!this.#skip()) throw new Error(`a value is missing after ${before}`);
     return this.#value();
   }
 
@@ -129,7 +129,8 @@ class EdnParser {
   #token(): string {
     const start = this.#at;
     this.#at = endOf(tokenCharacters, this.#text, start);
-    if (this.#at === start) throw new Error(`"${this.#text[start] ?? ""}" stands where a value should`);
+    if (this.#at === start)
+      throw new Error(`"${this.#text[start] ?? ""}" was found where a value was expected`);
     return this.#text.slice(start, this.#at);
   }
 
@@ -148,7 +149,7 @@ class EdnParser {
     let text = "";
     for (let start = this.#at + 1; ;) {
       const end = endOf(stringCharacters, this.#text, start);
-      if (end >= this.#text.length) throw new Error("a string has no end");
+      if (end >= this.#text.length) throw new Error("a string is not terminated");
       text += this.#text.slice(start, end);
       if (this.#text[end] === '"') {
         this.#at = end + 1;
@@ -189,7 +190,7 @@ class EdnParser {
     }
     const tag = this.#token();
     if (tag.startsWith(":")) {
-      if (!this.#skip() || this.#text[this.#at] !== "{") throw new Error(`a map must stand after #${tag}`);
+      if (!this.#skip() || this.#text[this.#at] !== "{") throw new Error(`a map must follow #${tag}`);
       return toMap(this.#items(), `${tag.slice(1)}/`);
     }
     const value = this.#next(`#${tag}`);
@@ -201,19 +202,19 @@ class EdnParser {
   /** Reads a regular expression: a string in which backslashes are ordinary characters. */
   #pattern(): string {
     const found = /^"(?:[^"\\]|\\[^])*"/.exec(this.#text.slice(this.#at));
-    if (found === null) throw new Error("a pattern has no end");
+    if (found === null) throw new Error("a regular expression is not terminated");
     this.#at += found[0].length;
     return found[0].slice(1, -1);
   }
 }
 
 function toMap(items: readonly Value[], prefix: string): Value {
-  if (items.length % 2 === 1) throw new Error("a map has a name without a value");
+  if (items.length % 2 === 1) throw new Error("a map has a key without a value");
   const fields: Record<string, Value> = {};
   for (let at = 0; at < items.length; at += 2) {
     const name = nameOf(items[at]!);
     const full = prefix !== "" && typeof items[at] === "string" && !name.includes("/") ? prefix + name : name;
-    if (Object.hasOwn(fields, full)) throw new Error(`${inShort(full)} stands twice in one map`);
+    if (Object.hasOwn(fields, full)) throw new Error(`${inShort(full)} appears twice in one map`);
     // An assignment to "__proto__" would make no field.
     if (full !== "__proto__") fields[full] = items[at + 1]!;
     else Object.defineProperty(fields, full, { value: items[at + 1], enumerable: true });

@@ -8,9 +8,9 @@ import { exactNumber, Numeral, parseJson, type Value } from "../value.ts";
 function exactly(_name: string, value: unknown): unknown {
   if (typeof value === "bigint") return exactNumber(String(value));
   if (typeof value === "number" && !Number.isFinite(value))
-    throw new TypeError(`${value} is not a value of JSON`);
+    throw new TypeError(`${value} is not a JSON value`);
   if (typeof value === "function" || typeof value === "symbol")
-    throw new TypeError(`a ${typeof value} is not a value of JSON`);
+    throw new TypeError(`a ${typeof value} is not a JSON value`);
   if (value instanceof Error) return (value as { code?: unknown }).code ?? value.message;
   if (value instanceof Map) return Object.fromEntries(value as Map<string, unknown>);
   return value instanceof Set ? inOneOrder(parseJson(textOf([...value])) as Value[]) : value;

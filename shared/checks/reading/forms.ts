@@ -98,7 +98,7 @@ export class Forms {
     if (this.#formLine > 0) {
       throw this.#error(
         this.#formLine,
-        "the file ends in the middle of this operation; record it again, or take it away to check what came before",
+        "the file ends in the middle of this operation; record it again, or remove it to check the earlier operations",
       );
     }
     if (this.#outer === "open") {
@@ -125,7 +125,7 @@ export class Forms {
       if (this.#outer === "undecided") this.#outer = "none";
       this.#formLine = this.#line;
       if (char === "{") this.#open.push({ close: "}", line: this.#line });
-    } else throw this.#error(this.#line, `"${char}" stands where an operation {…} should`);
+    } else throw this.#error(this.#line, `"${char}" was found where an operation {…} was expected`);
   }
 
   /** Handles a character of a form. Returns true when the form ends with it. */
@@ -142,7 +142,7 @@ export class Forms {
         const wanted = bracket
           ? `"${bracket.close}" for the bracket of line ${bracket.line}`
           : "an opening bracket";
-        throw this.#error(this.#line, `"${char}" stands where ${wanted} is missing`);
+        throw this.#error(this.#line, `"${char}" was found, but ${wanted} is missing`);
       }
       return this.#open.length === 0;
     }

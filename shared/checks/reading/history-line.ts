@@ -186,13 +186,13 @@ function markFinal(line: Line, field: string, value: Value): void {
   if (typeof value !== "boolean") throw new UnusableField(field, "must be true or false");
   if (!value) return;
   if (isUpdating(line.f) || line.f === "delete" || line.f === "inc")
-    throw new UnusableField(field, `marks a read, so take it off this ${line.f}`);
+    throw new UnusableField(field, `marks a read, so remove it from this ${line.f}`);
   line.isFinal = true;
 }
 
 function tokenIn({ f }: Line, value: Value): string {
   if (isReading(f) || f === "contains" || f === "poll" || f === "echo")
-    throw new UnusableField("token", `names a write that is repeated, so take it off this ${f}`);
+    throw new UnusableField("token", `identifies a retried write, so remove it from this ${f}`);
   return nameIn("token", value);
 }
 
@@ -213,7 +213,7 @@ function versionIn({ type, f }: Line, value: Value): number {
     throw new FieldError("version", 'belongs on an ok; a version that a write expects is "if":{"version":7}');
   if (type !== "ok") throw new UnusableField("version", "belongs on an ok");
   if (!isReading(f) && !takesCondition(f) && f !== "cas" && f !== "txn")
-    throw new UnusableField("version", `is that of a key's value, so take it off this ${f}`);
+    throw new UnusableField("version", `applies only to a key's value, so remove it from this ${f}`);
   if (!isVersion(value)) throw new UnusableField("version", "must be a whole number from 0 up");
   return value;
 }

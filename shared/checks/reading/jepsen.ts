@@ -121,7 +121,7 @@ export class JepsenTextReader extends JepsenOperations {
     if (this.#isInError && (type === "invoke" || type === "ok") && !/^ *\t|^ {2}/.test(rest))
       throw this.error(
         line,
-        "something stands behind the value; a text needs quotes, and an error a tab before it",
+        "unexpected text follows the value; a string needs quotes, and an error needs a tab before it",
       );
     this.add({ process, type, f, value, error: loosely(rest) }, line);
   }

@@ -44,7 +44,7 @@ abstract class JsonOperations extends HistoryParser {
       throw this.error(line, isSyntax ? (noNumber(text) ?? problem) : (error as Error).message);
     }
     const twice = nameTwice(text, value);
-    if (twice !== null) throw this.error(line, `"${twice}" stands twice in one object; keep one`);
+    if (twice !== null) throw this.error(line, `"${twice}" appears twice in one object; keep one`);
     this.add(value, line);
   }
 }
@@ -60,7 +60,7 @@ export class JsonLinesReader extends JsonOperations {
   end(): History {
     this.#read(
       this.#lines.end(),
-      "the file ends in the middle of this line; record it again, or take the line away to check what came before",
+      "the file ends in the middle of this line; record it again, or remove the line to check the earlier operations",
     );
     return this.finish();
   }

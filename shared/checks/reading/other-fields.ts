@@ -100,7 +100,7 @@ export class OtherFields {
     if (type === "ok" && fields[field] === false && successWords.test(words) && line.value !== false)
       throw new FieldError(
         field,
-        `is false on an ok; put the answer in ${name("value")}, or make the type fail`,
+        `is false on an ok; put the result in ${name("value")}, or make the type fail`,
       );
     if (!(type === "invoke" ? asksWithValue(f) : answersWithValue(f))) return;
     const place = `${type} ${f} ${field}`;

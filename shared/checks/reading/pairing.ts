@@ -143,7 +143,7 @@ export class Pairing {
     if (time !== null && time < latest - Math.min(this.#rules.slackNs, latest * slackShare)) {
       throw this.#places.error(
         line,
-        `time runs backwards, from ${latest} to ${time} ns; if the file holds several logs that one clock timed, sort them with --order time, and if each line was written when it happened, say --order lines`,
+        `time runs backwards, from ${latest} to ${time} ns; if the file holds several logs with timestamps from one clock, sort them with --order time, and if each line was written when it happened, use --order lines`,
       );
     }
   }
@@ -154,7 +154,7 @@ export class Pairing {
     if (open) {
       throw this.#places.error(
         invocation,
-        `process ${process} invokes ${f} while its ${open.f} of ${this.#places.ofOperation(open)} has not returned; give each client that works at the same time a process of its own`,
+        `process ${process} invokes ${f} while its ${open.f} of ${this.#places.ofOperation(open)} has not returned; give each concurrent client its own process`,
       );
     }
     const operation: Mutable<Operation> = {
@@ -187,7 +187,7 @@ export class Pairing {
     if (operation === undefined) {
       throw this.#places.error(
         ending,
-        `${type} of ${f} by process ${process}, which has nothing under way; its invocation is missing`,
+        `${type} of ${f} by process ${process}, which has no pending operation; its invocation is missing`,
       );
     }
     const asked = () => `the ${operation.f} of ${this.#places.ofOperation(operation)}`;

@@ -28,7 +28,7 @@ const refusals = {
   quoted: "a spreadsheet has put the lines in quotes; save them as plain text, without a table around them",
   fenced: "this line begins a block of Markdown; remove it, and the ``` at the end",
   neither:
-    "this is not a history; it must be JSON Lines, Jepsen's history.edn or history.txt, or a recorded session (.lightcone)",
+    "this is not a history; it must be JSON Lines, Jepsen's history.edn or history.txt, or a recording (.lightcone)",
 };
 
 type Format = keyof typeof parsers | keyof typeof refusals;

@@ -114,8 +114,8 @@ export class SessionHistory {
     if (calls.length === 0) {
       throw error(
         all.length === 0
-          ? "nothing was asked of the cluster in this session, so there is nothing to check"
-          : "no operation of this session fits the model: kv checks put, get and delete, and set-full checks add and read",
+          ? "this recording has no client requests, so there is nothing to check"
+          : "no operation of this recording fits the model: kv checks put, get and delete, and set-full checks add and read",
       );
     }
     const silents = calls.filter((call) => !this.#reader.saysValues(call));
@@ -125,17 +125,17 @@ export class SessionHistory {
     if (silent !== undefined && recorded.length === 0) {
       const { op, key } = silent.request;
       throw error(
-        `the events of this session do not say which value the ${op} of ${key ?? "a key"} ${op === "put" ? "wrote" : "returned"}; check the history.jsonl of the run instead`,
+        `the events of this recording do not say which value the ${op} of ${key ?? "a key"} ${op === "put" ? "wrote" : "returned"}; check the history.jsonl of the run instead`,
       );
     }
     if (recorded.length === 0) {
       throw error(
-        "transactions used all keys of this session, and its events do not hold their values; take the history.jsonl of the run instead",
+        "transactions used all keys of this recording, and its events do not hold their values; take the history.jsonl of the run instead",
       );
     }
     if (needsSessions && recorded.some(({ request }) => detailOf(request, "request").client === undefined)) {
       throw error(
-        "the events of this session do not say which client asked, which this model needs to know; check the history.jsonl of the run instead",
+        "the events of this recording do not say which client sent each request, which this model needs to know; check the history.jsonl of the run instead",
       );
     }
     this.#leftOut = [...silentKeys];

@@ -80,7 +80,7 @@ function doubtAbout(sets: readonly SetElements[], endings: readonly Endings[], n
   for (const [at, { finalReads, lastFinalReads, operations }] of sets.entries()) {
     const { stale, early, split } = endings[at]!;
     if (finalReads.length > 0 && lastFinalReads.length === 0)
-      return `No final read${ofSet(operations[0]!.key)} was answered, and an earlier read may be stale, so nothing shows which ${noun}s were kept.`;
+      return `No final read${ofSet(operations[0]!.key)} succeeded, and an earlier read may be stale, so nothing shows which ${noun}s were kept.`;
     if (stale !== null)
       return `The last read ${told(stale)}, which may be stale or lost; make a final read there after the set has settled, and mark it with "final?".`;
     if (early !== null)

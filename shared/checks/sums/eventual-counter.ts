@@ -56,14 +56,11 @@ export function checkEventualCounter(
     }
     const finals = counters.flatMap((counter) => counter.finals).length;
     if (finals === 0)
-      return verdicts.withGap(
-        "No final read was answered; let each client read once more at the end.",
-        onGap,
-      );
+      return verdicts.withGap("No final read succeeded; let each client read once more at the end.", onGap);
     const doubt = maelstromRules ? null : doubtAbout(counters);
     if (doubt !== null) return withNotes(verdicts.withGap(doubt, onGap), notes);
     const others = maelstromRules ? 0 : counters.flatMap(({ answers }) => answers).length - finals;
-    const rest = others === 0 ? "" : `, and ${plural(others, "other answer")} that may be stale`;
+    const rest = others === 0 ? "" : `, and ${plural(others, "other response")} that may be stale`;
     return withNotes(verdicts.valid(`The additions explain ${plural(finals, "final read")}${rest}.`), notes);
   });
 }
@@ -75,7 +72,7 @@ function doubtAbout(counters: readonly Counter[]): string | null {
     const unread = changes.findLast(({ returned }) => returned > (finals.at(-1)?.invoked ?? -Infinity));
     if (unread === undefined) continue;
     const ofKey = unread.key === null ? "" : ` of key ${unread.key}`;
-    return `No final read${ofKey} was answered after ${did(unread)}; read it once more at the end.`;
+    return `No final read${ofKey} succeeded after ${did(unread)}; read it once more at the end.`;
   }
   return null;
 }
@@ -89,7 +86,7 @@ function notesOn(checker: string, history: History): string[] {
     ...(counts === 0
       ? []
       : [
-          `${plural(counts, "addition was", "additions were")} answered with a count. Such a count may be stale here, so two may be equal; the model counter demands more.`,
+          `${plural(counts, "addition was", "additions were")} acknowledged with a count. Such a count may be stale here, so two may be equal; the model counter demands more.`,
         ]),
     ...unjudgedAnswers(additions.filter((addition) => !hasCount(addition))),
   ];

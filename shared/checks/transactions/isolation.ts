@@ -117,8 +117,8 @@ function validSummary(
   const isSerial = all.some(({ misses }) => misses === "all");
   if (isMaelstrom && !(isSerial && kind === "lists"))
     return `${label}: no forbidden anomaly was found among ${transactions}.`;
-  if (isSerial) return `${label}: ${transactions} can be put in an order that explains every answer.`;
+  if (isSerial) return `${label}: ${transactions} can be put in an order that explains every response.`;
   return all.some(({ misses }) => misses === "apart")
-    ? `${label}: ${transactions} can be given snapshots and an order of commits that explain every answer.`
+    ? `${label}: ${transactions} can be given snapshots and an order of commits that explain every response.`
     : `${label}: ${transactions} can be put in an order that has no forbidden anomaly.`;
 }

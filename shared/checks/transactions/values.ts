@@ -46,7 +46,7 @@ export function standInOf(
     if (value === null || value !== first.value) return null;
   }
   if (first === undefined) return null;
-  const note = `A read answered ${inShort(first.value)} for ${keyName(first.key)}, which nobody wrote. It was taken for a missing key, for which the answer should be null.`;
+  const note = `A read returned ${inShort(first.value)} for ${keyName(first.key)}, which nobody wrote. It was taken for a missing key, for which a read should return null.`;
   return { value: first.value, note };
 }
 

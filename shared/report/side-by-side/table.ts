@@ -144,11 +144,11 @@ function wholeSection(columns: readonly Column[], samples: Samples): Section {
       .filter((kind) => all.some((each) => each[kind] !== null))
       .flatMap((kind) => [
         medianRow(kind, samples, slowestMs),
-        timeRow(`ok ${kind}, 99 %`, samples, (each) => each[kind]?.p99Ms, slowestMs),
+        timeRow(`ok ${kind}, p99`, samples, (each) => each[kind]?.p99Ms, slowestMs),
       ]),
-    timeRow("no success for", samples, ({ longestStallMs }) => longestStallMs),
+    timeRow("longest gap between successes", samples, ({ longestStallMs }) => longestStallMs),
   ];
-  return { title: "In all", rows };
+  return { title: "Whole run", rows };
 }
 
 function caveatsOf(columns: readonly Column[]): string[] {

@@ -19,7 +19,7 @@ import { runFigures } from "../../trace/outline/run-figures.ts";
 import { type Column, type SideBySide, sideBySide } from "./table.ts";
 
 const modelNote =
-  "Simulated latencies are a model: nodes take no processor time. Measure latencies on real processes.";
+  "Simulated latencies are a model: nodes take no CPU time. Measure latencies on real processes.";
 
 /** Null unless all runs have the same number of requests. */
 function requestsOfEach(columns: readonly Column[]): string | null {

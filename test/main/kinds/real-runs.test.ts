@@ -37,9 +37,9 @@ const scenarios = {
 };
 
 const runs: readonly (readonly [kind: string, input: string | object, says: RegExp])[] = [
-  ["store", scenarios.store, /final reads +answered by A, B and C/],
-  ["register", scenarios.register, /final reads +answered by A, B and C/],
-  ["program", scenarios.program, /final reads +answered by n0 and n1/],
+  ["store", scenarios.store, /final reads +completed by A, B and C/],
+  ["register", scenarios.register, /final reads +completed by A, B and C/],
+  ["program", scenarios.program, /final reads +completed by n0 and n1/],
   ["algorithm", "38-chandy-lamport", /^holds /m],
   ["system", join(root, "assets/systems/new/stale-read.yaml"), /a read found "red"/],
 ];

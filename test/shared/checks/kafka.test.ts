@@ -171,7 +171,7 @@ it.each([
   { f: "assign", input: ["k"], output: ["j"] },
 ] as const)("refuses %j", (operation) => {
   const history = timed([{ ...operation, process: "A", invoked: 0, returned: 1 }]);
-  expect(() => check(history)).toThrow(/ (takes|answers) .*, not .* \(operation 0\)\.$/);
+  expect(() => check(history)).toThrow(/ (takes|returns) .*, not .* \(operation 0\)\.$/);
 });
 
 it.each([

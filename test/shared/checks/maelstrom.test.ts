@@ -62,9 +62,9 @@ describe.each(["g-counter", "pn-counter"] as const)("%s", (model) => {
   });
 
   it.each([
-    [1, "valid", "2 additions were answered with a count"],
-    [3, "invalid", "2 additions were answered with a count"],
-    ["done", "valid", "2 answers were not judged"],
+    [1, "valid", "2 additions were acknowledged with a count"],
+    [3, "invalid", "2 additions were acknowledged with a count"],
+    ["done", "valid", "2 responses were not judged"],
   ])("judges or reports the answer %j to two increments", (output, verdict, note) => {
     const inc = { process: "A", f: "inc", output };
     const history = sequential([inc, inc, { process: "A", f: "read", output: 2 }]);
@@ -80,7 +80,7 @@ describe.each(["g-counter", "pn-counter"] as const)("%s", (model) => {
       { process: "A", f: "add", key: "b", input: 5 },
       { process: "A", f: "read", key: "a", output: 1 },
     ]);
-    expect(checkAnswers(model, history, noLimits).summary).toMatch(/^No final read of key b was answered/);
+    expect(checkAnswers(model, history, noLimits).summary).toMatch(/^No final read of key b succeeded/);
   });
 
   it("begins at the initial value", () => {
@@ -155,7 +155,7 @@ describe("history.txt", () => {
     ["0\t:ok\t:read", /line 2: a line of history.txt has a process/],
     ["0\t:ok\t:read\t[1 2", /line 2: this EDN cannot be read/],
     ["...", /line 2: a line of history.txt has a process/],
-    ["0\t:ok\t:read\t1 2", /line 2: something stands behind the value/],
+    ["0\t:ok\t:read\t1 2", /line 2: unexpected text follows the value/],
     ["0\t:info\t:read\tnil\ttimeout\n1\t:invo", /line 3: a line of history.txt has a process/],
   ])("is refused with the line %j", (line, sentence) => {
     expect(refusal(`0\t:invoke\t:read\tnil\n${line}`, "history.txt")).toMatch(sentence);

@@ -68,7 +68,7 @@ During “B killed” (until the end)
   failed in total | 5 to 20 % | 40 %
   failed at B | 9 to 40 % | 80 %
   failed at the others | 0 % | 0 %
-In all
+Whole run
   failed | 9 to 40 | 80`);
     for (const text of [textOf(table), sideBySidePage(table)])
       expect(text).toMatch(
@@ -122,7 +122,7 @@ In all
 
   it("has the median during a fault that only slows requests", () => {
     expect(textOf(tableOf([run(["slow", 0, 35])], [run(["slow", 0, 842])]))).toContain(
-      "failed in total | 0 % | 0 %\n  ok writes, median | 35 ms | 842 ms\nIn all",
+      "failed in total | 0 % | 0 %\n  ok writes, median | 35 ms | 842 ms\nWhole run",
     );
   });
 

@@ -89,8 +89,8 @@ Model session, 4 operations.
 Evidence:
   operations   write: 2 ok; read: 2 ok
 
-latency   write: median 0.001 ms, 99 % 0.001 ms, slowest 0.001 ms
-          read: median 0.001 ms, 99 % 0.001 ms, slowest 0.001 ms
+latency   write: median 0.001 ms, p99 0.001 ms, slowest 0.001 ms
+          read: median 0.001 ms, p99 0.001 ms, slowest 0.001 ms
 
 Process 1 read 1 from x (line 7), which breaks monotonic reads.
 verdict: invalid
@@ -135,7 +135,7 @@ report:   add --report report.html for a page with pictures
     expect(verdict.verdict).toBe("invalid");
     expect(verdict.counterExample!.events).toContainEqual({ node: "node-1", life: 1, seq: 4 });
     await expect(verdictOfFile(path, { ...limits, model: "causal" })).rejects.toThrow(
-      /^run\.lightcone: the events of this session do not say which client asked.*\.$/,
+      /^run\.lightcone: the events of this recording do not say which client sent.*\.$/,
     );
   });
 

@@ -56,7 +56,7 @@ it("the examples on comparing do what the page says", () => {
     ends(0, /seed: 2/),
     ends(
       1,
-      /^What the clients saw[^]* one +two\n[^]*In all\n[^]*\n< one: [^]*Step 3 .*\n {2}answers, changed.*\n {2}< .*k is “new”\.\n {2}> .*there is no k\.\n$/,
+      /^What the clients saw[^]* one +two\n[^]*Whole run\n[^]*\n< one: [^]*Step 3 .*\n {2}answers, changed.*\n {2}< .*k is “new”\.\n {2}> .*there is no k\.\n$/,
     ),
     ends(1, /clock: restored \| lost/),
   ]);

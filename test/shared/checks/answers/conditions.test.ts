@@ -202,6 +202,6 @@ expect:
     }
     const found = checkAnswers("kv", sessionOf(trace.events), limits);
     expect(found.verdict).toBe(verdict);
-    expect(found.summary.includes("does not record conditions")).toBe(verdict === "unknown");
+    expect(found.summary.includes("does not contain conditions")).toBe(verdict === "unknown");
   });
 });

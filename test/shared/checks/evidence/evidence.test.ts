@@ -34,7 +34,7 @@ const read = "read - - 1";
 
 describe("a history is unknown", () => {
   it.each<[string, string, string[], RegExp]>([
-    ["without a read", "register", [write], /^What was written was not read afterwards/],
+    ["without a read", "register", [write], /^The written data was not read afterwards/],
     ["when all reads came before the writes", "register", ["read - - -", write], /not read afterwards/],
     [
       "when one key was never read",
@@ -65,13 +65,13 @@ describe("a history is unknown", () => {
       "when a node answers no final read",
       "register",
       [write, `${read} @A final`, "read - - - @B final fail"],
-      /^A final read got no answer from B, .*B never answered/,
+      /^A final read got no response from B, .*B never responded/,
     ],
     [
       "when a process answers no final read",
       "g-set",
       ["add - 1 -", "read - - [1] final", "read - - - final info"],
-      /no answer from process 2/,
+      /no response from process 2/,
     ],
     [
       "when the final reads leave a key out",
@@ -95,13 +95,13 @@ describe("a history is unknown", () => {
       "when its only cut met no operation",
       "register",
       [write, "start network", "stop network", read],
-      /^No fault met an operation/,
+      /^No fault overlapped a client operation/,
     ],
     [
       "when its only crash came before all writes",
       "register",
       ["start crash", "stop crash", write, read],
-      /^No fault met an operation/,
+      /^No fault overlapped a client operation/,
     ],
   ])("%s", (_, model, operations, sentence) => {
     expect(checked(model, operations)).toMatchObject({
@@ -161,6 +161,6 @@ it("the evidence counts by kind, by node, and before, during and after the fault
     ["by node", "A: 3 ok; B: 1 ok, 1 unknown"],
     ["by phase", "before: 1 ok; during: 1 ok, 1 unknown; after: 2 ok"],
     ["faults", "1 of 2 tested something; nothing was tested by pause"],
-    ["final reads", "answered by A and B"],
+    ["final reads", "completed by A and B"],
   ]);
 });

@@ -29,7 +29,7 @@ describe("a register", () => {
       verdict: "valid",
       checker: "register",
       operations: 3,
-      summary: "Linearizable: 3 operations can be put in an order that explains every answer.",
+      summary: "Linearizable: 3 operations can be put in an order that explains every response.",
     });
   });
 
@@ -97,7 +97,7 @@ describe("keys", () => {
     const verdict = check("kv", [...lines, "B get@7; B ok 1"]);
     expect(verdict.summary).toBe("Not linearizable: a get found 1 in key 7, after 2 had been written.");
     expect(check("kv", lines).summary).toBe(
-      "Linearizable: 4 operations on 2 keys can be put in an order that explains every answer.",
+      "Linearizable: 4 operations on 2 keys can be put in an order that explains every response.",
     );
   });
 
@@ -186,7 +186,9 @@ describe("a mutex", () => {
       checkLinearizable(history, linearizableModels.mutex, enough, { initial });
     expect(from(false).verdict).toBe("invalid");
     expect(from(true).verdict).toBe("valid");
-    expect(() => from(1)).toThrow("What this model holds at first is true (held) or false (free), not 1.");
+    expect(() => from(1)).toThrow(
+      "The initial value of this model must be true (held) or false (free), not 1.",
+    );
   });
 });
 
@@ -211,7 +213,7 @@ describe("the answers of additions", () => {
     const lines = ["A inc; A ok 0; A inc; A ok 1; B inc; B ok 1"];
     expect(blamed("counter", lines)).toEqual(["A inc 1", "B inc 1"]);
     expect(check("counter", lines).counterExample!.why).toContain(
-      "The answers of inc are taken as the old value of the counter. No order explains them as the new value either.",
+      "The results of inc are taken as the old value of the counter. No order explains them as the new value either.",
     );
   });
 });

@@ -60,33 +60,33 @@ describe("a value of the wrong shape", () => {
     ["kv", "A put 1", "A ok", 'A put of the model "kv" needs a key (operation 0).'],
     ["kv-append", "A get", 'A ok ""', 'A get of the model "kv-append" needs a key (operation 0).'],
     ["kv-append", "A append@x 1", "A ok", "An append takes a string, not 1 (operation 0)."],
-    ["kv-append", "A get@x", "A ok [1]", "A get answers a string, not [1] (operation 0)."],
+    ["kv-append", "A get@x", "A ok [1]", "A get returns a string, not [1] (operation 0)."],
     ["counter", 'A add "1"', "A ok", 'An add takes a number, not "1" (operation 0).'],
-    ["counter", "A read", "A ok null", "A read answers a number, not null (operation 0)."],
+    ["counter", "A read", "A ok null", "A read returns a number, not null (operation 0)."],
     [
       "queue",
       "A enqueue",
       "A ok",
       "An enqueue takes a value (null means an empty queue), not null (operation 0).",
     ],
-    ["set", "A contains 1", "A ok 1", "A contains answers true or false, not 1 (operation 0)."],
-    ["set", "A read", "A ok null", "A read answers a list, not null (operation 0)."],
+    ["set", "A contains 1", "A ok 1", "A contains returns true or false, not 1 (operation 0)."],
+    ["set", "A read", "A ok null", "A read returns a list, not null (operation 0)."],
     ["register-cas", "A cas 1", "A fail", "A cas takes a pair [from, to], not 1 (operation 0)."],
     [
       "register-cas",
       "A cas [1,2]",
       "A ok [1,3]",
-      "A cas answers true, false or its own pair, not [1,3] (operation 0).",
+      "A cas returns true, false or its own pair, not [1,3] (operation 0).",
     ],
     ["kv", "A delete@x 1", "A ok", "A delete takes no value, not 1 (operation 0)."],
-    ["counter", "A inc", "A ok false", "An inc answers a number, not false (operation 0)."],
+    ["counter", "A inc", "A ok false", "An inc returns a number, not false (operation 0)."],
     [
       "mutex",
       'A acquire "x"',
       "A ok",
       'An acquire takes no value (the name of a lock is its key), not "x" (operation 0).',
     ],
-    ["list-append", "A read", "A ok 1", "A read answers a list, not 1 (operation 0)."],
+    ["list-append", "A read", "A ok 1", "A read returns a list, not 1 (operation 0)."],
   ])("%s: %s, %s", (model, request, answer, message) => {
     expect(() => verify(model, request, answer)).toThrow(new Error(message));
   });
@@ -117,7 +117,7 @@ describe.each<[LinearizableModelName, string, string]>([
 
   it("is refused when it says anything else", () => {
     expect(() => verify(model, `A ${f} ${input}`, "A ok 2")).toThrow(
-      "cannot be answered with 2 (operation 0): let the answer repeat the request, or leave it out.",
+      "cannot return 2 (operation 0): let the response repeat the request, or leave it out.",
     );
     expect(() => verify(model, `A ${f} ${input}`, "A ok false")).toThrow(
       "if it had no effect, record it as fail.",

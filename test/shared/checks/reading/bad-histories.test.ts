@@ -62,17 +62,17 @@ describe("bad files", () => {
     [
       "a name twice",
       line3('{"process":0,"type":"invoke","f":"write","value":1,"value":2}'),
-      /^h\.jsonl line 3: "value" stands twice in one object; keep one\.$/,
+      /^h\.jsonl line 3: "value" appears twice in one object; keep one\.$/,
     ],
     [
       "a name twice, once with a space behind it",
       line3('{"process":0,"type":"invoke","f":"write","value" :1,"value":2}'),
-      /line 3: "value" stands twice in one object/,
+      /line 3: "value" appears twice in one object/,
     ],
     [
       "a name twice within a value",
       line3('{"process":0,"type":"invoke","f":"write","value":{"a":"x\\":","a":1}}'),
-      /line 3: "a" stands twice in one object/,
+      /line 3: "a" appears twice in one object/,
     ],
     ["no process", line3({ type: "invoke", f: "read" }), /line 3: "process" must be/],
     ["half a process", line3(invoke(0.5, "read")), /line 3: "process" must be/],
@@ -87,12 +87,12 @@ describe("bad files", () => {
     [
       "a value twice",
       line3('{"process":0,"type":"invoke","f":"read","value":1,"value":2}'),
-      /line 3: "value" stands/,
+      /line 3: "value" appears/,
     ],
     [
       "a balance twice",
       line3('{"process":0,"type":"ok","f":"read","value":{"a":1,"a":2}}'),
-      /line 3: "a" stands/,
+      /line 3: "a" appears/,
     ],
     [
       "no number, as Python writes it",
@@ -104,7 +104,7 @@ describe("bad files", () => {
     [
       "a number out of any range",
       line3('{"process":0,"type":"invoke","f":"write","value":1e99999}'),
-      /line 3: the number 1e99999 is out of any range/,
+      /line 3: the number 1e99999 is out of range/,
     ],
     [
       "a value without bottom",
@@ -145,10 +145,14 @@ describe("bad files", () => {
     [
       "brackets that do not match",
       `${ednOk}{:value [1 2)}`,
-      /^h\.edn line 3: "\)" stands where "]" for the bracket of line 3 is missing/,
+      /^h\.edn line 3: "\)" was found, but "]" for the bracket of line 3 is missing/,
     ],
-    ["something after the end", `[${ednOk}] {:process 1}`, /^h\.edn line 3: "\{" stands where an operation/],
-    ["a word between maps", `[${ednOk} nil]`, /^h\.edn line 3: "n" stands where/],
+    [
+      "something after the end",
+      `[${ednOk}] {:process 1}`,
+      /^h\.edn line 3: "\{" was found where an operation/,
+    ],
+    ["a word between maps", `[${ednOk} nil]`, /^h\.edn line 3: "n" was found where/],
     ["nothing in the map", `${ednOk}{:type :invoke}`, /^h\.edn line 3: :process must be/],
     ["a type that is none", `${ednOk}{:process 0 :type :done :f :read}`, /^h\.edn line 3: :type must be/],
     ["no function", `${ednOk}{:process 0 :type :invoke}`, /^h\.edn line 3: :f must name/],
@@ -161,7 +165,7 @@ describe("bad files", () => {
     [
       "a key twice",
       `${ednOk}{:process 0 :process 1}`,
-      /^h\.edn line 3: this EDN cannot be read \("process" stands twice/,
+      /^h\.edn line 3: this EDN cannot be read \("process" appears twice/,
     ],
     ["a strange escape", `${ednOk}{:process "\\q"}`, /^h\.edn line 3: this EDN cannot be read/],
     [

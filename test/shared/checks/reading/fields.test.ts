@@ -73,7 +73,7 @@ describe("a known field", () => {
     [put({}, { version: "7" }), /"version" \(line 2\) .* must be a whole number/],
     [put({ token: [1] }), /"token" \(line 1\) .* must be/],
     [put({}, { token: "t" }), /token \(line 2\) .* belongs on the invocation/],
-    [call("read", { token: "t" }), /"token" \(line 1\) .* names a write/],
+    [call("read", { token: "t" }), /"token" \(line 1\) .* identifies a retried write/],
     [call("read", { "final?": "yes" }), /must be true or false/],
     [call("read", {}, { "final?": true }), /belongs on the invocation/],
     [put({ "final?": true }), /marks a read/],

@@ -169,6 +169,6 @@ describe("a history of objects", () => {
   it("keeps the values that JSON.stringify would lose", () => {
     const value = [new Set([2, 1]), new Map([["a", 1]]), 9007199254740993n];
     expect(canonical(written(value)[0]!.input)).toBe('[[1,2],{"a":1},9007199254740993]');
-    expect(() => written(Number.NaN)).toThrow("h line 1: NaN is not a value of JSON.");
+    expect(() => written(Number.NaN)).toThrow("h line 1: NaN is not a JSON value.");
   });
 });

@@ -64,11 +64,11 @@ describe("unique-ids", () => {
 
 describe("echo", () => {
   it.each<[(Json | undefined)[], string, string]>([
-    [[0, { type: "echo_ok", echo: 1 }], "valid", "Every request came back unchanged: 2 answers."],
+    [[0, { type: "echo_ok", echo: 1 }], "valid", "Every request came back unchanged: 2 responses."],
     [
       [0, undefined, undefined],
       "valid",
-      "1 of 3 requests came back unchanged, and 2 got an error or no answer.",
+      "1 of 3 requests came back unchanged, and 2 got an error or no response.",
     ],
     [[0, { type: "echo_ok", text: 1 }], "invalid", 'The reply to 1 lacks the field "echo".'],
   ])("calls %j %s", (answers, verdict, summary) => {

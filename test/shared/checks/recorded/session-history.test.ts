@@ -66,7 +66,7 @@ describe("a session's history", () => {
   });
 
   it.each([
-    ["nothing was asked", [], false, /^s\.lightcone: nothing was asked of the cluster/],
+    ["nothing was asked", [], false, /^s\.lightcone: this recording has no client requests/],
     [
       "a put does not say what it wrote",
       [event(1, "put", "request", "a", {})],
@@ -83,7 +83,7 @@ describe("a session's history", () => {
       "clients are not told apart",
       [event(1, "put", "request", "a", { value: "1" })],
       true,
-      /do not say which client asked/,
+      /do not say which client sent/,
     ],
   ])("refuses when %s", (_, events, needsSessions, sentence) => {
     expect(() => historyOf(events, needsSessions)).toThrow(sentence);

@@ -60,7 +60,7 @@ describe.each(["set-full", "g-set", "broadcast"] as const)("%s", (model) => {
     ["p0 add 1; p1 read []; p0 read [1]", /^The last read of process p1/],
     ["n0 add 1; n1 read []; n0 final [1]", /^The last read on n1/],
     ["n0 add 1; n1 read []; n1 final [] ?; n0 final [1]", /^The last read on n1/],
-    ["n0 add 1; n0 read []; n0 final [] !; n1 final [] ?", /^No final read was answered/],
+    ["n0 add 1; n0 read []; n0 final [] !; n1 final [] ?", /^No final read succeeded/],
     ["n0 add 1; n0 add 2 ?; n1 final [1]; n0 final [1,2]", /^The final read on n1 .* read there once more/],
     ["n0 add 1; n0 read [1]; n0 add 2", /^No read shows what became of 1 acknowledged/],
     ["n0 add 1; n0 read [] ?", /^No read shows/],
@@ -133,7 +133,7 @@ describe.each(["set-full", "g-set", "broadcast"] as const)("%s", (model) => {
   });
 
   it("refuses a read that is not a list", () => {
-    expect(() => check("n0 read 7")).toThrow("A read answers a list, not 7 (operation 0).");
+    expect(() => check("n0 read 7")).toThrow("A read returns a list, not 7 (operation 0).");
   });
 });
 
@@ -181,7 +181,7 @@ describe("set-full", () => {
     ]);
     expect(checkAnswers("set-full", history, noLimits)).toMatchObject({
       verdict: "valid",
-      notes: [expect.stringContaining("1 answer was not judged")],
+      notes: [expect.stringContaining("1 response was not judged")],
     });
   });
 

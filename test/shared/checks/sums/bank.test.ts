@@ -88,7 +88,7 @@ it.each<[History, ModelOptions, string]>([
     {},
     'A transfer takes {"from"',
   ],
-  [sequential([{ process: "A", f: "read", output: [1, 2] }]), {}, "A read answers balances by account"],
+  [sequential([{ process: "A", f: "read", output: [1, 2] }]), {}, "A read returns balances by account"],
   [[], { total: "many" }, 'The total of a bank is a number, not "many".'],
   [[], { initial: 10 }, "balances from 0 up by account"],
   [[], { initial, total: 9 }, "The initial balances add up to 10, not to the total 9."],
