@@ -62,9 +62,7 @@ export class Guard {
   enter(line: number): number {
     if (this.#depth === 0) this.#beginCall(line);
     if (this.#depth === depthMax)
-      this.refuse(
-        `The calls are more than ${depthMax} deep: look for a function that calls itself without end`,
-      );
+      this.refuse(`The calls are more than ${depthMax} deep: look for infinite recursion`);
     if (++this.#steps > this.#stepsMax) this.#exhausted();
     this.#callers[this.#depth] = this.line;
     this.#beacon[lineSlot] = line;

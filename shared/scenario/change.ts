@@ -27,7 +27,7 @@ export function changed(
   for (const [place, value] of Object.entries(set as Container))
     if (!put(source, place.split("."), value))
       throw refusal(
-        `this file has no place "${place}": name its fields from the top, and count lists from 1`,
+        `this file has no field at "${place}": name its fields from the top, and count lists from 1`,
         "set",
         place,
       );

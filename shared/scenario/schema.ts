@@ -32,7 +32,7 @@ export { eventMatchSchema, type EventMatch } from "./schema/terms.ts";
 
 export const conditionSchemas = {
   event: z.strictObject({ event: eventMatchSchema }).describe("An event that matches has happened."),
-  idle: z.strictObject({ idle: z.literal(true) }).describe("No operation of a client is under way."),
+  idle: z.strictObject({ idle: z.literal(true) }).describe("No client operation is in flight."),
   calm: z
     .strictObject({ calm: z.literal(true) })
     .describe("The storm is over, and everything is healed, resumed and restarted."),
@@ -52,7 +52,7 @@ const stepSchema = z.strictObject({
     ),
   within: duration
     .optional()
-    .describe('How long "when" may take before the run is given up as "unknown" (10 s).'),
+    .describe('How long "when" may take before the run is abandoned as "unknown" (10 s).'),
   do: z
     .union([actionSchema.transform((action) => [action]), z.array(actionSchema).min(1)])
     .describe("One action, or several in order."),
@@ -64,7 +64,7 @@ const stepSchema = z.strictObject({
     })
     .optional()
     .describe(
-      'Plays the step so many "times", with at least "every" between their beginnings. With "until: ok", it ends when its requests have succeeded, and the run is "unknown" if they never do.',
+      'Repeats the step "times" times, with at least "every" between their beginnings. With "until: ok", it ends when its requests have succeeded, and the run is "unknown" if they never do.',
     ),
   background: z.boolean().optional().describe("The next step does not wait for the end of this one."),
   show: showSchema
@@ -109,7 +109,7 @@ const loadSchema = z.strictObject({
     .max(100_000)
     .optional()
     .describe(
-      "The load goes on past its time until it has made this many operations, so a busy machine tests as much. For programs and real servers, a time-out cancels that.",
+      "The load goes on past its time until it has made this many operations, so a busy machine tests as much. For programs and real servers, a timeout ends this extension.",
     ),
   workload: z
     .union([z.enum(workloadNames), z.string().regex(codeFileEnding, workloadChoice)], workloadChoice)
@@ -154,7 +154,9 @@ const plannedSchema = z.strictObject({
       z.strictObject({
         at: duration,
         do: actionSchema,
-        awaitLoss: duration.optional().describe("For this loss of answers, in place of the plan's."),
+        awaitLoss: duration
+          .optional()
+          .describe("Overrides the plan's `awaitLoss` for this loss of responses."),
       }),
     )
     .default([]),
@@ -168,7 +170,7 @@ const plannedSchema = z.strictObject({
   awaitLoss: duration
     .optional()
     .describe(
-      "Real servers: if a loss of answers has hit nothing by its end, it waits up to this long for its request.",
+      "Real servers: if a loss of responses has hit nothing by its end, it waits up to this long for its request.",
     ),
 });
 export type Plan = z.infer<typeof plannedSchema>;
@@ -207,7 +209,7 @@ export const scenarioSchema = z.strictObject({
     .max(1_000_000)
     .optional()
     .describe(
-      "Is added to the seed of simulated nodes, links and disks. A saved session has the one with which seed 1 repeats its outcomes.",
+      "Is added to the seed of simulated nodes, links and disks. A scenario that was saved from a session has the value with which seed 1 repeats the session's outcomes.",
     ),
   cluster: z.strictObject({
     kind: z
@@ -293,7 +295,7 @@ export const scenarioSchema = z.strictObject({
         .int()
         .min(1)
         .optional()
-        .describe("The most nodes that crashes keep down at the same time."),
+        .describe("The maximum number of nodes that are down at the same time because of crashes."),
       restarts: z
         .boolean()
         .optional()
@@ -332,7 +334,7 @@ export const scenarioSchema = z.strictObject({
   expect: z
     .array(expectationSchema)
     .default([])
-    .describe("What must hold. A load without any gets the check of its workload."),
+    .describe("The expectations that must hold. A load without expectations gets the check of its workload."),
 });
 /** A cluster of real servers has `system` once its system file has been read, and `workload` while a user's workload runs. No file can set them. */
 export type Scenario = z.infer<typeof scenarioSchema> & {

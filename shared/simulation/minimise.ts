@@ -74,7 +74,7 @@ export function minimise(options: MinimiseOptions): Minimised {
   const before = sizesOf(whole);
   const search = new Search(options, whole);
   if (!search.isFailing(whole)) {
-    throw new RangeError("The expanded scenario does not fail with this seed: nothing to make smaller.");
+    throw new RangeError("The expanded scenario does not fail with this seed: there is nothing to minimise.");
   }
   const scenario = search.reduce(whole);
   return {

@@ -67,7 +67,8 @@ class OwnGenerator implements Generator {
       given: new Set(),
       taken: new Set(),
       answered: (f) => {
-        if (!this.#answered.has(f)) throw new TypeError(`there is no operation "${f}", but ${listed(names)}`);
+        if (!this.#answered.has(f))
+          throw new TypeError(`there is no operation "${f}": the workload has ${listed(names)}`);
         return this.#answered.get(f)!;
       },
     };
@@ -141,7 +142,7 @@ class OwnGenerator implements Generator {
 
 function keyIn(key: unknown, name: string, at: unknown): string {
   if ((typeof key === "string" && key !== "") || Number.isFinite(key)) return String(key);
-  throw new Mistake(`${name} is ${key === "" ? "empty" : kindOfValue(key)}: return a text or a number`, at);
+  throw new Mistake(`${name} is ${key === "" ? "empty" : kindOfValue(key)}: return a string or a number`, at);
 }
 
 function finalReadsOf({ operations, finalReads: given }: WorkloadDefinition, history: History): Invocation[] {

@@ -70,7 +70,7 @@ export function rulesIn(exported: unknown): Rules & Partial<WorkloadDefinition> 
   if (rules.model !== undefined)
     verify("the model", rules.model, { init: aFunction, step: aFunction }, ["init", "step"]);
   else if (rules.check === undefined)
-    throw new Mistake('nothing judges the answers: add a "model" or a "check"', functionIn(given));
+    throw new Mistake('nothing judges the responses: add a "model" or a "check"', functionIn(given));
   for (const [f, operation] of Object.entries(rules.operations ?? {}))
     verify(`the operation ${f}`, operation, ofOperation, ["call"]);
   return rules;

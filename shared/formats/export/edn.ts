@@ -51,9 +51,8 @@ function refusalOf({ parts }: SessionHistory, format: "edn" | "knossos", isLeftO
     return format === "edn"
       ? null
       : "Knossos checks a register, and the clients have used only a set: export it as edn";
-  if (isLeftOut)
-    return "the chosen part has no request of a client, so it has no history: choose a larger part";
-  return "the session has no request of a client that reads or writes data, so it has no history: export its events instead, for example as jsonl";
+  if (isLeftOut) return "the chosen part has no client request, so it has no history: choose a larger part";
+  return "the recording has no client request that reads or writes data, so it has no history: export its events instead, for example as jsonl";
 }
 
 /** Warns of whatever could make a checker's verdict on the file differ from that on the session. */
@@ -70,7 +69,7 @@ function operationsOf({ name, eventLog, isWanted, part, warn }: Source, format: 
   if (refusal !== null) throw new HistoryError(name, null, refusal);
   if (format === "edn" && session.parts.length > 1)
     warn(
-      'The history leaves out add and read, because no checker takes a set together with keys. "lightcone check --model set-full" judges them in the session.',
+      'The history leaves out add and read, because no checker takes a set together with keys. "lightcone check --model set-full" judges them in the recording.',
     );
   const operations = oneWritePerToken(session.finish(false));
   const keys = new Set(operations.map(({ key }) => key));
@@ -92,12 +91,12 @@ function operationsOf({ name, eventLog, isWanted, part, warn }: Source, format: 
     );
   if (session.leftOut.length > 0 && part?.key === undefined)
     warn(
-      `The history leaves out ${plural(session.leftOut.length, "key")} whose values the session does not record, such as ${session.leftOut[0]}. The history.jsonl of a run has all keys.`,
+      `The history leaves out ${plural(session.leftOut.length, "key")} whose values were not recorded, such as ${session.leftOut[0]}. The history.jsonl of a run has all keys.`,
     );
   const conditional = operations.filter(isConditional).length;
   if (conditional > 0)
     warn(
-      `The history has ${plural(conditional, "conditional write")} without the condition, so a checker cannot judge it. "lightcone check" judges it in the session.`,
+      `The history has ${plural(conditional, "conditional write")} without the condition, so a checker cannot judge it. "lightcone check" judges it in the recording.`,
     );
   return operations;
 }

@@ -19,7 +19,7 @@ export function assertTakesEpisodes(format: FormatName, part: SessionPart): asse
   if (!episodeFormats.some((each) => each === format))
     throw badInput(`The format ${format} has events, not episodes: choose ${listed(episodeFormats, "or")}.`);
   if (!isWholePart(part))
-    throw badInput("Episodes are taken from the whole session: choose either episodes or a part.");
+    throw badInput("Episodes are taken from the whole recording: choose either episodes or a part.");
 }
 
 /** The source for the sequence diagram of one episode. Throws LabError if `ids` has more or fewer. */

@@ -18,8 +18,8 @@ export const isInstalledFormat = (name: ExportFormatName): name is "html" | "ses
   name === "html" || name === "session";
 
 export const formats: Readonly<Record<ExportFormatName, Format>> = {
-  html: format("Web page", "html", "one file with viewer and session, for a browser, without network"),
-  session: format("Session file", "lightcone", "a session file for another lab"),
+  html: format("Web page", "html", "the recording and a viewer in one file, which works offline"),
+  session: format("Recording file", "lightcone", "a recording that another lab can open"),
   jsonl: format("JSON Lines", "jsonl", "every event with all of its fields, one JSON object a line"),
   csv: format("CSV", "csv", "a table for spreadsheets"),
   shiviz: format("ShiViz", "log", "a log that ShiViz opens without any setting"),

@@ -60,6 +60,6 @@ export async function choosePart(
   if (query.problem !== null) throw badInput(query.problem);
   const isWanted = (event: RecordedEvent) => isInPart(event) && query.isMatch(event);
   if (!eventLog.all.some(isWanted))
-    throw badInput(`No event of this session fits: choose from ${session.last}.`);
+    throw badInput(`No event of this recording matches: choose from ${session.last}.`);
   return { eventLog, causality, isWanted, part };
 }

@@ -29,7 +29,10 @@ export function addCauses(hosts: ReadonlyMap<string, readonly Life[]>, problems:
     const known = new Map<string, { readonly count: number; readonly life: number }>();
     for (const [index, step] of life.entries()) {
       if (index > 0 && !covers(step, life[index - 1]!))
-        problems.add(step.place, "the clock knows less than the one before it on the same host");
+        problems.add(
+          step.place,
+          "the vector clock has a smaller entry than the previous clock of the same host",
+        );
       const news: (readonly ForeignStep[])[] = [];
       for (const [host, count] of Object.entries(step.clock!)) {
         const had = known.get(host) ?? { count: 0, life: 1 };

@@ -121,7 +121,7 @@ function findRestarts(lane: readonly Line[], problems: Problems): void {
   for (const [index, life] of lives.entries()) {
     for (const { draft } of life) draft.life = index + 1;
     if (index > 0)
-      problems.add(life[0]!.draft.place, "the node counts its seq again, so it was taken to have restarted");
+      problems.add(life[0]!.draft.place, "the node's seq starts over, so it was taken to have restarted");
   }
 }
 
@@ -138,7 +138,7 @@ function findUnusedClocks(lane: readonly Line[], problems: Problems): void {
     if (hasNews && !hasReceived)
       problems.add(
         place,
-        "the clock has news that no message in the file brings, and only the messages are drawn",
+        "the vector clock shows a dependency that no message in the file explains, and only the messages are drawn",
       );
     [known, hasReceived] = [clock, false];
   }

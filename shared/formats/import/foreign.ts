@@ -26,10 +26,10 @@ const throughCollector = (receiver: string) =>
   `send the spans to the ${receiver} receiver of an OpenTelemetry Collector, and import what its file exporter writes`;
 const asOtlp = "export the spans as OTLP, for example with the file exporter of a Collector";
 export const ownTrace =
-  "open it at ui.perfetto.dev. If Lightcone wrote it, import the session or its JSON Lines instead";
+  "open it at ui.perfetto.dev. If Lightcone wrote it, import the recording or its JSON Lines instead";
 export const onlyMetricsOrLogs =
   "has metrics or logs of OpenTelemetry, but no spans: import a file from a pipeline of traces";
-export const picture = "is a picture, not a recording: import the session, page or sketch that it shows";
+export const picture = "is a picture: import the recording, page or sketch that it shows";
 
 const has = (value: Detail, ...names: string[]) => names.every((name) => name in value);
 const hasItem = (list: Detail[string] | undefined, isIt: (item: Detail) => boolean) =>
@@ -65,7 +65,7 @@ const shapes: readonly (readonly [isIt: (value: Detail) => boolean, is: string])
   ],
   [
     (value) => has(value, "data", "total", "errors") && [value["data"] ?? []].flat().length === 0,
-    "is an answer of Jaeger without a trace: search again, with a longer time or another id",
+    "is a Jaeger response without a trace: search again, with a longer time range or another id",
   ],
   [
     (value) => hasItem(value["traces"], (trace) => has(trace, "traceID", "rootServiceName")),

@@ -77,7 +77,7 @@ function laneOf(
     if (isInOneFile || own[0]! >= timed[number - 1]!.times.at(-1)!)
       problems.add(
         first.place,
-        "the host counts again, so it was taken to have restarted; its messages show only where a receiver's clock rises. If the log has several executions, give their delimiter",
+        "the host's counter starts over, so it was taken to have restarted; its messages show only where a receiver's clock rises. If the log has several executions, give their delimiter",
       );
     else {
       const why = `Several files have a host ${first.host}, and nothing shows that one began after the other had ended.`;

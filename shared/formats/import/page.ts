@@ -53,7 +53,7 @@ export function readPage(file: InputFile, unpack: Unpack, room = new MemoryBudge
       `${file.name} was exported by a newer Lightcone (format ${version}, this one reads ${pageVersion}): import it with that one, or open it in a browser.`,
     );
   const about = first.read((json) => aboutSchema.parse(json));
-  if (about === undefined) throw refusal(first.place, "the description of the session is damaged");
+  if (about === undefined) throw refusal(first.place, "the description of the recording is damaged");
   const { name, createdAt, recordedBy, events: promised } = about;
 
   function* values(problems: Problems): Generator<Written> {

@@ -206,7 +206,7 @@ function withRestarts(pairings: readonly Pairing[]): Pairing[] {
     if (absent.length === 0 || !absent.every(goesOn)) runs.push(pairing);
     else {
       const message =
-        "the clocks of this execution know processes that began earlier, so it was taken as a restart within their run";
+        "the clocks of this execution include processes that began earlier, so it was taken as a restart within their run";
       runs[runs.length - 1] = {
         parts: [...before, ...pairing.parts],
         guess: { place: pairing.parts[0]!.place, message },

@@ -38,7 +38,7 @@ export function settle(drafts: readonly Draft[], problems: Problems): TraceEvent
   if (lanes.length > nodesMax) {
     const { name } = drafts[0]!.place.file;
     throw badInput(
-      `${name} names ${lanes.length} nodes, and a session can have ${nodesMax}: import a part of it.`,
+      `${name} names ${lanes.length} nodes, and a recording can have at most ${nodesMax}: import a part of it.`,
     );
   }
   checkMessages(lanes.flat(), problems);

@@ -98,7 +98,7 @@ function readNumbers(readings: readonly Reading[], problems: Problems): void {
     else
       problems.add(
         reading.place,
-        "the time was read as milliseconds, because others are too small for seconds since 1970: write a unit behind the numbers, such as 5s or 5ns",
+        "the time was read as milliseconds, because others are too small for seconds since 1970: write a unit after the numbers, such as 5s or 5ns",
       );
 }
 

@@ -132,7 +132,7 @@ function repetitionOf(all: readonly RecordedEvent[], begins: readonly Moment[], 
       if (isDataAction(action))
         return { ...common, action, request: callOf(action, parts.clients.requestOf(each)) };
       if (performerOf(action, parts.cluster.kind) !== null) return { ...common, action };
-      throw unrepeatable(`The lab cannot do "${describeAction(action)}" again.`);
+      throw unrepeatable(`The lab cannot repeat "${describeAction(action)}".`);
     });
   });
   return {

@@ -157,7 +157,7 @@ const shortened = (notes: readonly string[]) =>
       ];
 
 function nothingToSave(hand: HandEvents, leftOut: string | undefined, request: string): LabError {
-  const advice = `${request}, kill a node or cut the network, then save again.`;
+  const advice = `${request}, kill a node or partition the network, then save again.`;
   const load = hand.loadSize > 0 ? ` ${loadLeftOut}` : "";
   return badInput(
     leftOut === undefined

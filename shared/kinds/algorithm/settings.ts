@@ -5,7 +5,7 @@ import type { NodeKind } from "../../node/types.ts";
 export const linksSchema = z.enum(["fifo", "unordered", "lossy"]);
 
 export const algorithmSettings = z.strictObject({
-  links: linksSchema.optional().describe("What the links promise, instead of what the file says."),
+  links: linksSchema.optional().describe("The guarantees of the links. Overrides the algorithm's file."),
   disk: z.boolean().optional().describe("False: a crash loses the disk too."),
   options: z.record(z.string(), z.json()).optional().describe("Values for the file's options."),
 });

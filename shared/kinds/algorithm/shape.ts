@@ -93,7 +93,7 @@ const nodeName: Check = (name, path, { nodes }) => {
   const refuse = (why: string) => [
     { path, message: `A node cannot be named ${JSON.stringify(name)}: ${why}` },
   ];
-  if (typeof name !== "string") return refuse('write a text, such as "A"');
+  if (typeof name !== "string") return refuse('write a string, such as "A"');
   if (!isNodeId(name)) return refuse("use 1 to 63 letters, digits, dots, dashes or underscores");
   if (name === labLane) return refuse("the lab's own lane has this name");
   const isFirst = nodes.findIndex((node) => node.toLowerCase() === name.toLowerCase()) === path.at(-1);
@@ -136,7 +136,7 @@ const nodesExample = 'a list of 1 to 1,000 names, such as ["A", "B", "C"]';
 const definition: Record<keyof Algorithm, Check> = {
   name: both(
     text,
-    must("a text of 1 to 100 characters", (name) => /^.{1,100}$/.test(name as string)),
+    must("a string of 1 to 100 characters", (name) => /^.{1,100}$/.test(name as string)),
   ),
   about: text,
   nodes: listOf(nodesExample, nodeName),

@@ -18,15 +18,17 @@ const positive = z.number().int().min(1);
 
 export const programSettingsSchema = z.strictObject({
   command: z.array(z.string()).min(1).describe("The program and its arguments. No shell reads them."),
-  workload: z.enum(workloadNames).describe("What the clients ask of the nodes."),
+  workload: z.enum(workloadNames).describe("The workload, which defines the requests of the clients."),
   topology: z.enum(topologyNames).default("grid").describe("The neighbours that broadcast suggests."),
   latency: duration.default(0).describe("The mean latency of messages that have no client at either end."),
   latencyDist: z.enum(latencyDistributions).default("constant").describe("The distribution of the latency."),
   keyCount: positive.optional().describe("How many keys are in use at once."),
-  maxTxnLength: positive.default(keyDefaults.maxTxnLength).describe("The most steps of a transaction."),
+  maxTxnLength: positive
+    .default(keyDefaults.maxTxnLength)
+    .describe("The maximum number of steps in a transaction."),
   maxWritesPerKey: positive
     .default(keyDefaults.maxWritesPerKey)
-    .describe("After so many writes, a new key replaces a key."),
+    .describe("The number of writes after which a key is replaced by a new key."),
 });
 export type ProgramSettings = z.infer<typeof programSettingsSchema>;
 

@@ -41,7 +41,7 @@ function warningsOf({ system, nodes, settings, needs }: Part, ports: PortTable, 
   const between = Object.entries(system.ports).filter(([, port]) => port["between-nodes"] !== undefined);
   if (between.length === 0 && !mayBeSilent)
     return [
-      'No port has "between-nodes", so no cut or delay can reach the nodes: add it to those that they dial.',
+      'No port has "between-nodes", so no partition or delay can reach the nodes: add it to those that they dial.',
     ];
   const texts = new Map(
     nodes.map((node) => [node, JSON.stringify(planOf(system, { ...place, nodes, settings, ports, node }))]),
@@ -53,14 +53,14 @@ function warningsOf({ system, nodes, settings, needs }: Part, ports: PortTable, 
     for (const [node, text] of texts) {
       const owner = nodes.find((other) => other !== node && isIn(text, other, "listen"));
       if (owner !== undefined)
-        return `${node} is told {${name}.listen} of ${owner}. If it dials that address, it talks past the lab: give it {${name}.advertise} instead.`;
+        return `${node} is told {${name}.listen} of ${owner}. If it dials that address, it bypasses the lab: give it {${name}.advertise} instead.`;
     }
     if (follows !== undefined || (mayBeSilent && setting === undefined)) return [];
     if (!nodes.some((owner) => isIn(all, owner, "advertise")))
-      return `No node is told {${name}.advertise}. If nodes dial the port "${name}", they talk past the lab: put it into the server's advertise setting, or its list of peers.`;
+      return `No node is told {${name}.advertise}. If nodes dial the port "${name}", they bypass the lab: put it into the server's advertise setting, or its list of peers.`;
     return setting === undefined || mentions(all, setting)
       ? []
-      : `The port "${name}" names the setting "${setting}", but no command or file has it. Nodes may then talk past the lab: set it to {${name}.advertise}.`;
+      : `The port "${name}" names the setting "${setting}", but no command or file has it. Nodes may then bypass the lab: set it to {${name}.advertise}.`;
   });
 }
 

@@ -117,7 +117,7 @@ export function adviceOn(system: System, placeholder: string): string {
 function adviceOnIncluded({ name, ports, nodes }: System, words: readonly string[], side: number): string {
   const known = Object.keys(ports);
   if (words[side] === "listen")
-    return `: that address leads past the lab, so write {${words.with(side, "advertise").join(".")}}`;
+    return `: that address bypasses the lab, so write {${words.with(side, "advertise").join(".")}}`;
   if (side === 3 && known.includes(words[2]!))
     return `: the nodes of "${words[0]}" are ${listed(nodes)}, and not "${words[1]}"`;
   const forms = known.map((port) => `{${words[0]}.${port}.advertise}`);

@@ -215,7 +215,7 @@ class Planner {
       const written = this.text(withoutDir(file.path));
       const path = pathInside(written);
       if (path === null)
-        throw this.#refusal(`would write ${written}: choose a path inside the node's folder`);
+        throw this.#refusal(`would write ${written}: choose a path inside the node's data directory`);
       // A part begins on a line of its own.
       texts.set(path, (texts.get(path) ?? "").replace(/[^\n]$/u, "$&\n") + this.text(file.text));
     }

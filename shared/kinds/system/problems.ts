@@ -212,7 +212,7 @@ function* files(system: System): Problems {
     if (pathInside(inside) === null || /\{(dir|here)\}/u.test(inside))
       yield {
         path,
-        message: `"${file.path}" is not inside the node's folder: write a path such as server.conf`,
+        message: `"${file.path}" is not inside the node's data directory: write a path such as server.conf`,
       };
     const same = system.files.find((other) => withoutDir(other.path) === inside)!;
     if (same["before-setup"] !== file["before-setup"])
@@ -288,7 +288,7 @@ function* cycles(system: System): Problems {
   if (ofProcesses !== null)
     yield {
       path: ["processes", ofProcesses[0]!, "after"],
-      message: `the processes wait in a circle (${ofProcesses.join(" after ")}): remove one "after"`,
+      message: `the processes have a circular dependency (${ofProcesses.join(" after ")}): remove one "after"`,
     };
   const named = (list: readonly string[]) => list.map((name) => (name === "first" ? nodes[0]! : name));
   const stepsOf = (node: string) =>

@@ -44,7 +44,7 @@ const command = {
     .min(1)
     .describe("The program and its arguments. No shell reads them."),
   env: z.record(z.string(), word).default({}).describe("Environment variables."),
-  cwd: z.string().optional().describe("The working directory. By default the node's folder."),
+  cwd: z.string().optional().describe("The working directory. By default the node's data directory."),
   ...placed,
 };
 export type SystemCommand = z.infer<z.ZodObject<typeof command>>;
@@ -103,7 +103,7 @@ const readySchema = z.strictObject({
 
 const listSchema = z.strictObject({
   each: z.string().describe("The text for one node. The placeholders are those of that node."),
-  join: z.string().default(",").describe("What stands between two texts."),
+  join: z.string().default(",").describe("The separator between two texts."),
   others: z.boolean().default(false).describe("Leaves the node itself out."),
   of: name.optional().describe("An included system. The list then has a text for each of its nodes."),
   self: z.string().optional().describe("Another text for the node itself."),
@@ -111,7 +111,7 @@ const listSchema = z.strictObject({
 });
 
 const fileSchema = z.strictObject({
-  path: z.string().describe("Inside the node's folder."),
+  path: z.string().describe("A path inside the node's data directory."),
   text: z.string().describe("Parts with the same path are joined in their order."),
   "before-setup": z.boolean().default(false).describe("Writes it before the set-up, which needs it."),
   ...placed,
@@ -136,7 +136,7 @@ const settingSchema = z.strictObject({
 });
 
 const includeSchema = z.strictObject({
-  system: z.string().describe("The name of a shipped system, or a system file, counted from this file."),
+  system: z.string().describe("The name of a shipped system, or a system file, relative to this file."),
   nodes: z.array(name).min(1).optional().describe("The names of its nodes. By default those of its file."),
   settings: z
     .record(z.string(), scalar)
@@ -153,7 +153,10 @@ export const systemSchema = z.strictObject({
     .record(name, includeSchema)
     .optional()
     .describe("Other systems, such as a database. Their nodes are ready before those of this file start."),
-  settings: z.record(name, settingSchema).default({}).describe("What a scenario or a user may choose."),
+  settings: z
+    .record(name, settingSchema)
+    .default({})
+    .describe("The settings that a scenario or a user may choose."),
   ports: z
     .record(name, portSchema)
     .default({})
@@ -166,7 +169,7 @@ export const systemSchema = z.strictObject({
   setup: z
     .array(setupSchema)
     .default([])
-    .describe("Commands that run once, before the first start. Each must end with 0."),
+    .describe("Commands that run once, before the first start. Each must exit with 0."),
   files: z.array(fileSchema).default([]).describe("Files that are written once, after the set-up."),
   processes: z
     .record(name, processSchema)
@@ -174,16 +177,13 @@ export const systemSchema = z.strictObject({
   ready: z
     .array(readySchema)
     .default([])
-    .describe("Commands for the first start, once the node listens. Each is repeated until it ends with 0."),
+    .describe("Commands for the first start, once the node listens. Each is repeated until it exits with 0."),
   root: z.boolean().default(true).describe('False: when the lab runs as root, the node runs as "nobody".'),
   "ready-within": duration.default(20_000).describe("How long the first start may take."),
-  driver: z.string().optional().describe("A JavaScript file, counted from this file."),
+  driver: z.string().optional().describe("A JavaScript file, relative to this file."),
   operations: z.array(name).default([]).describe("The operations that the driver's invoke takes."),
   timeout: duration.default(2_000).describe("How long an operation may take."),
-  leaders: z
-    .array(z.string())
-    .default([])
-    .describe("The roles that lead, which pictures show most strongly."),
+  leaders: z.array(z.string()).default([]).describe("The leader roles, which pictures emphasise."),
   log: z
     .strictObject({
       show: z.string().optional().describe("A regular expression for the lines that become notes."),

@@ -21,17 +21,17 @@ function idleByHand(faults: readonly FaultCase[], isIdle: (fault: FaultCase) => 
 function describeIdle({ name, kind, links, isUnused, impact, lost, action }: FaultCase): string {
   const fault = `The fault "${name}"`;
   if (lost?.some(mayHaveWritten))
-    return `${fault} lost no answer to a known write, and the lab cannot tell whether the other requests wrote: name the write with "after"${impact === "idle" ? ', or give the fault "times" and more requests' : ""}.`;
+    return `${fault} lost no response to a known write, and the lab cannot tell whether the other requests wrote: name the write with "after"${impact === "idle" ? ', or give the fault "times" and more requests' : ""}.`;
   if (lost?.some(isOfNoOp))
-    return `${fault} tested no write, because the ${detailOf(lost.find(isOfNoOp), "answer-lost").request} that lost its answer changed nothing: name the write that you mean with "after".`;
+    return `${fault} tested no write, because the ${detailOf(lost.find(isOfNoOp), "answer-lost").request} that lost its response changed nothing: name the write that you mean with "after".`;
   if (kind === "answers" && action === undefined)
-    return `${fault} lost no answer to a request that was carried out: let it wait for its request with "awaitLoss: 10s" under "planned", check that it matches a request that is still made, or hunt again.`;
+    return `${fault} lost no response to a request that was carried out: let it wait for its request with "awaitLoss: 10s" under "planned", check that it matches a request that is still made, or hunt again.`;
   if (kind === "answers")
-    return `${fault} lost no answer to a request that was carried out: check that "from" is the caller, "to" is the node that answers, and such a request is made meanwhile.`;
+    return `${fault} lost no response to a request that was carried out: check that "from" is the caller, "to" is the node that responds, and such a request is made meanwhile.`;
   if (impact === "moot") return `${fault} tested nothing, because the nodes never talk to each other.`;
   return isUnused
     ? `${fault} hit nothing, because the run never used its ${links.size > 0 ? "links" : "node"}: aim it elsewhere, or leave it out.`
-    : `${fault} tested nothing: let it last longer, with requests under way.`;
+    : `${fault} tested nothing: let it last longer, with requests in flight.`;
 }
 
 /**
@@ -74,7 +74,7 @@ export const isUntestedPass = (faults: readonly FaultCase[], verdict: RunVerdict
 
 function describeUntested(faults: readonly FaultCase[]): string {
   if (faults.some(({ lost }) => lost?.some(mayHaveWritten)))
-    return 'No fault tested anything, as far as the lab can tell: it lost no answer to a known write. Name the write with "after" in a "lose-answers" of your own.';
+    return 'No fault tested anything, as far as the lab can tell: it lost no response to a known write. Name the write with "after" in a "lose-answers" of your own.';
   return faults.some(({ impact }) => impact === "moot")
     ? "No fault tested anything, because the nodes never talk to each other."
     : noFaultTested;

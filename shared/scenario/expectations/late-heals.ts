@@ -33,6 +33,6 @@ export function lateHealWarnings(
   const writes = histories.flatMap(([, history]) => history.filter(isWrite));
   if (writes.length === 0 || writes.some(({ invoked }) => invoked > firstHeal)) return [];
   return [
-    "No write followed the heal of any cut, and some bugs need one. Let the writes go on after a heal.",
+    "No write was made after a partition healed, and some bugs need such a write. Let the writes continue after a heal.",
   ];
 }

@@ -27,9 +27,9 @@ export function* clusterProblems(scenario: Scenario): Generator<Problem> {
   const seen = new Set<string>();
   for (const [index, node] of nodes.entries()) {
     const problem = seen.has(node)
-      ? `the node "${node}" stands twice in the cluster`
+      ? `the node "${node}" appears twice in the cluster`
       : node === labLane
-        ? `"${labLane}" is where the lab writes down its own acts: give the node another name`
+        ? `"${labLane}" is reserved for the lab's own events: give the node another name`
         : null;
     if (problem !== null) yield { path: [...path, index], message: problem };
     seen.add(node);
@@ -50,7 +50,7 @@ function* storageProblems({ clocks, storage }: Scenario["cluster"]): Generator<P
   if (clocks !== "memory" || storage?.clocks === undefined) return;
   yield {
     path: ["cluster", "storage", "clocks"],
-    message: `clocks are lost in every crash here ("clocks: memory"), so no store of them can be chosen`,
+    message: `clocks are lost in every crash here ("clocks: memory"), so no clock store can be chosen`,
   };
 }
 
@@ -58,7 +58,7 @@ function* loadProblems({ load, cluster }: Scenario): Generator<Problem> {
   if (load === undefined) return;
   // Such a load names the workload whose operations the steps make.
   if (load.for === 0 && workloadFileOf({ load }) === undefined)
-    yield { path: ["load", "for"], message: `a load "for" no time does nothing` };
+    yield { path: ["load", "for"], message: `"for" of the load must be longer than 0` };
   if (load.rate < rateMin && !formatOf(cluster).hasOwnWorkload)
     yield {
       path: ["load", "rate"],
@@ -91,9 +91,9 @@ function* loadProblems({ load, cluster }: Scenario): Generator<Problem> {
 
 function* stormProblems({ storm, cluster }: Scenario): Generator<Problem> {
   if (storm === undefined) return;
-  if (storm.for === 0) yield { path: ["storm", "for"], message: `a storm "for" no time does nothing` };
+  if (storm.for === 0) yield { path: ["storm", "for"], message: `"for" of the storm must be longer than 0` };
   if (storm.every === 0) {
-    yield { path: ["storm", "every"], message: "a storm with a fault every 0 ms would never get on" };
+    yield { path: ["storm", "every"], message: `"every" of the storm must be longer than 0` };
   } else if (storm.for / storm.every > faultsMax) {
     yield {
       path: ["storm"],

@@ -25,7 +25,7 @@ export function* expectationProblems(scenario: Scenario, names: Names): Generato
     const choice = suggestion(action, labelled) || `: choose from ${labelled.join(", ")}`;
     yield {
       path: [...path, "action"],
-      message: `the lab has no act "${action}" that a label can mean${choice}`,
+      message: `the lab has no action "${action}" that a label can refer to${choice}`,
     };
   }
   for (const [index, expectation] of scenario.expect.entries()) {

@@ -42,7 +42,7 @@ function* timeProblems(steps: readonly Step[]): Generator<Problem> {
     if (acts > actsMax) {
       yield {
         path: ["steps", index, "repeat"],
-        message: `with step ${index + 1} the scenario has more than ${actsMax} acts: repeat less`,
+        message: `with step ${index + 1} the scenario has more than ${actsMax} actions: use fewer repetitions`,
       };
       return;
     }
@@ -73,7 +73,7 @@ function* holdProblems(scenario: Scenario): Generator<Problem> {
   if (heldFrom !== null)
     yield {
       path: heldFrom,
-      message: 'a run cannot end while its timers stand: add the step "release: all" after "hold"',
+      message: 'a run cannot end while its timers are stopped: add the step "release: all" after "hold"',
     };
 }
 
@@ -92,7 +92,7 @@ function* orderProblems(scenario: Scenario): Generator<Problem> {
         if (action.value === ("lab" as string))
           yield {
             path: at(),
-            message: `"lab" is where the lab writes down its own acts: give the node another name`,
+            message: `"lab" is reserved for the lab's own events: give the node another name`,
           };
         present.add(action.value);
         break;

@@ -120,7 +120,7 @@ export class Acts implements Performer {
   /** Throws a RangeError for an id that is not under way. */
   done(id: number, error?: string): void {
     const done = this.#acts.get(id);
-    if (done === undefined) throw new RangeError(`Act ${id} is not under way, and was said to be done.`);
+    if (done === undefined) throw new RangeError(`Act ${id} is not in progress, but was reported as done.`);
     this.#acts.delete(id);
     done(error);
   }

@@ -82,7 +82,7 @@ export class Calls {
     const [answered, returned] = this.#open.get(id) ?? [];
     const record = this.#records[id - 1];
     if (returned === undefined || record === undefined)
-      throw new RangeError(`Call ${id} is not under way, and was answered.`);
+      throw new RangeError(`Call ${id} is not in flight, but got a response.`);
     this.#open.delete(id);
     this.#position += 1;
     const { call, as, origin, basis, invokedAt, invoked } = record;

@@ -54,7 +54,7 @@ export const labActions = {
   pace: z
     .enum(["real", "slow", "slow-network"])
     .describe(
-      "Switches the lab's slow motion, with its longer time-outs. With `slow`, a message waits in its sender, so a crash of the sender loses it. With `slow-network`, a simulated message waits in the network, and still arrives.",
+      "Switches the lab's slow motion, with its longer timeouts. With `slow`, a message waits in its sender, so a crash of the sender loses it. With `slow-network`, a simulated message waits in the network, and still arrives.",
     ),
   ...handActions,
   ...kindFormat.labActions,

@@ -28,9 +28,9 @@ export const handActions = {
     .describe(
       "Stops the timers of a store or register, and lets its messages wait until a step chooses them. A request then needs `background: true`.",
     ),
-  deliver: waitingMessage.describe(`Hands a waiting message to its receiver. ${needs}`),
-  drop: waitingMessage.describe(`Loses a waiting message. ${needs}`),
-  duplicate: waitingMessage.describe(`Copies a waiting message, so that it waits twice. ${needs}`),
+  deliver: waitingMessage.describe(`Delivers a waiting message to its receiver. ${needs}`),
+  drop: waitingMessage.describe(`Drops a waiting message. ${needs}`),
+  duplicate: waitingMessage.describe(`Duplicates a waiting message. ${needs}`),
   "deliver-all": z
     .strictObject({})
     .describe("Delivers the oldest message until none waits. Needs `hold` before it."),
@@ -41,7 +41,9 @@ export const handActions = {
     ),
   release: z
     .literal("all")
-    .describe(`Ends the waiting: from now on, messages and timers go by themselves. ${needs}`),
+    .describe(
+      `Ends the waiting: from now on, messages are delivered and timers fire automatically. ${needs}`,
+    ),
 } as const;
 
 export type HandAction = ActionOf<typeof handActions>;

@@ -18,10 +18,12 @@ export const expectationSchemas = {
     "The labelled events happened in this order. For concurrent events, the lab's clock decides.",
   ),
   before: labels.describe("Each labelled event happened before the next: a chain of messages leads there."),
-  concurrent: labels.describe("No chain of messages leads from one of the labelled events to another."),
+  concurrent: labels.describe(
+    "The labelled events are concurrent: no chain of messages leads from one to another.",
+  ),
   past: z
     .strictObject({ of: label, is: z.array(label) })
-    .describe("Of all labelled events, exactly these are in the past of one."),
+    .describe("Of all labelled events, exactly these are in the causal past of the given event."),
   operations: z
     .strictObject({
       f: z

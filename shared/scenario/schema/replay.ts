@@ -17,12 +17,15 @@ export const replayedSchema = z.strictObject({
     .describe(
       'Your own workload makes the key and the input anew from these random choices. Then "key" and "value" only show what they were.',
     ),
-  uses: z.array(id).optional().describe("The earlier operations whose answers it needs. It waits for them."),
+  uses: z
+    .array(id)
+    .optional()
+    .describe("The earlier operations whose responses it needs. It waits for them."),
   picks: z
     .array(z.number().int().min(0))
     .optional()
     .describe(
-      "For each item that it picks from a list: the operation whose answer had the item, or 0 for none.",
+      "For each item that it picks from a list: the operation whose response had the item, or 0 for none.",
     ),
   after: z.array(id).optional().describe("Other earlier operations. It begins when they have ended."),
 });

@@ -44,7 +44,7 @@ const changeSchema = z.strictObject({
   set: z
     .record(z.string().min(1), z.json())
     .describe(
-      'New values by their place in this file: "cluster.w", "steps.2.do.put.w". Lists count from 1. Null removes.',
+      'New values by their path in this file: "cluster.w", "steps.2.do.put.w". Lists count from 1. Null removes.',
     ),
   answer: caption,
   label: labelsSchema.optional().describe("Further labels, and labels that mean another event in this run."),
@@ -67,7 +67,7 @@ export const slideFields = {
       "One line for the list of lessons, and the title until the answer is shown. It must not contain the answer.",
     ),
   choices: z.array(z.string().min(1).max(80)).min(2).max(4).optional().describe("Answers to choose from."),
-  right: z.string().optional().describe("The right one of the choices."),
+  right: z.string().optional().describe("The correct choice."),
   picture: pictureSchema.optional().describe("The figures of all slides. By default, a diagram."),
   proof: proofSchema
     .extend({

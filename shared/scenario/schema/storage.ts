@@ -56,7 +56,7 @@ const textFor = (parse: (text: string) => number | null, wanted: string) =>
 /** The help texts of the flags that `lightcone node` and `lightcone lab` share. */
 export const storageFlagAbout = {
   clockStore: "where the vector clock is kept: sqlite, file, memory, or a .js or .ts file that makes a store",
-  clockWrappers: `what is put around the clock store, separated by commas: ${clockWrappers.join(", ")} (metrics are always on)`,
+  clockWrappers: `clock store wrappers, separated by commas: ${clockWrappers.join(", ")} (metrics are always on)`,
   segmentSize: "with --log file: the size of each file of the log (default: 8MiB)",
   logRetention: `how much of the log is kept: ${logRetentionWanted} (default: needed)`,
 };

@@ -6,11 +6,11 @@ import { consistencyModels } from "../../checks/transactions/consistency.ts";
 
 /** Who sends a request, and to which node. */
 export const caller = {
-  node: nodeId.describe("The node that is asked."),
+  node: nodeId.describe("The node that receives the request."),
   client: z
     .string()
     .optional()
-    .describe("The client, which has one request under way. By default, one for each node."),
+    .describe("The client, which has one request in flight at a time. By default, one for each node."),
   as: label.optional().describe("A name for the operation, for expectations and later actions."),
 };
 

@@ -19,7 +19,7 @@ export const whatIfSchemas = {
     .describe("The message arrives later, and others may overtake it."),
   crash: z
     .strictObject({ node: nodeId, at: duration.describe("Counts from the first start of the nodes.") })
-    .describe("The node is killed, as soon as it has no flush under way."),
+    .describe("The node is killed, as soon as it has no flush in progress."),
 };
 export const whatIfSchema = oneOf(whatIfSchemas);
 export type WhatIf = z.infer<typeof whatIfSchema>;

@@ -66,7 +66,7 @@ export function* workloadProblems(
   if (!answers(client, name)) {
     const others = workloadNames.filter((other) => answers(client, other));
     const advice = others.length === 0 ? `use "mix"` : `choose ${listed(others, "or")}, or use "mix"`;
-    yield { path, message: `this kind of node cannot answer the workload ${name}: ${advice}` };
+    yield { path, message: `this kind of node does not support the workload ${name}: ${advice}` };
   }
   const { clientsPerNode = 1 } = workloads[name];
   const step = clientsPerNode * (client.locations?.(cluster.nodes) ?? cluster.nodes).length;

@@ -75,7 +75,11 @@ function guarded<Result>(file: string, act: () => Result): Result {
   } catch (error) {
     if (error instanceof ScenarioError) throw error;
     if (error instanceof ReferenceError) {
-      throw new ScenarioError(file, null, "its aliases (*name) stand for too much: write out what they mean");
+      throw new ScenarioError(
+        file,
+        null,
+        "its aliases (*name) expand to too much data: write out their values",
+      );
     }
     // The only other possible error is a stack overflow.
     if (error instanceof RangeError) throw new ScenarioError(file, null, "it is nested too deeply");
@@ -110,15 +114,15 @@ function yamlProblem({ code, message }: YAMLError): string | null {
 
 /** Messages of the parser, with advice for each. */
 const advice: readonly (readonly [RegExp, string])[] = [
-  [/^Nested mappings are not allowed.*/, 'a text with ": " in it needs quotes'],
+  [/^Nested mappings are not allowed.*/, 'a string with ": " in it needs quotes'],
   [/^Implicit (?:map )?keys need.*/, 'a name is followed by a colon and a space, as in "name: x"'],
   [/^All mapping items must start.*/, "names that belong together begin in the same column"],
-  [/^Plain value cannot start with .* (\S+)$/, "a text that begins with $1 needs quotes"],
-  [/^Unexpected scalar at node end.*/, "a text has ended and more follows: look at its quotes"],
-  [/^Missing closing (\S)\s?quote.*/, "the $1 that ends a text is missing"],
+  [/^Plain value cannot start with .* (\S+)$/, "a string that begins with $1 needs quotes"],
+  [/^Unexpected scalar at node end.*/, "unexpected text follows a string: check its quotes"],
+  [/^Missing closing (\S)\s?quote.*/, "the $1 that ends a string is missing"],
   [
     /^Flow (?:map|sequence) .* end with an? (\S)$/,
-    "a $1 is missing before this line, or the lines behind it are not indented",
+    "a $1 is missing before this line, or the lines after it are not indented",
   ],
 ];
 
@@ -151,7 +155,7 @@ function checkNodes(
       throw new ScenarioError(
         file,
         lineOf(alias),
-        `the alias *${alias.source} stands for nothing: no &${alias.source} comes before it`,
+        `the alias *${alias.source} is not defined: no &${alias.source} comes before it`,
       );
     },
   });
@@ -164,7 +168,7 @@ function checkNodes(
     const [from = 0, to = 0] = node.range ?? [];
     const written = text.slice(from, to).replaceAll(/^["']|["']$/g, "");
     if (!lookAlikes.add(written)) return;
-    const problem = `"${written}" is written in two ways that look the same, its accents apart from their letters or not: copy one of them`;
+    const problem = `"${written}" is written in two Unicode forms that look the same, with composed and with separate accents: use one form for both`;
     throw new ScenarioError(file, lineOf(node), problem);
   }
 
@@ -173,7 +177,7 @@ function checkNodes(
     for (const { key } of map.items) {
       if (!isScalar(key)) continue;
       if (keys.has(key.value)) {
-        throw new ScenarioError(file, lineOf(key), `"${String(key.value)}" stands twice here: keep one`);
+        throw new ScenarioError(file, lineOf(key), `"${String(key.value)}" appears twice here: keep one`);
       }
       // A label with this name would be lost, because JavaScript objects cannot store it.
       if (key.value === "__proto__") {

@@ -25,7 +25,7 @@ const latency = z.union([
     .transform(({ mean }) => ({ kind: "exponential" as const, meanMs: mean })),
 ]);
 
-const bandwidthError = "must be the bytes of one second, from 1 to 10GB, like 500 or 10KB";
+const bandwidthError = "must be bytes per second, from 1 to 10GB, like 500 or 10KB";
 const bandwidth = z.union([z.number(), z.string()], bandwidthError).transform((given, context) => {
   const bytes = typeof given === "number" ? given : parseBytes(given.replace(/\/s$/u, ""), 1000);
   if (bytes !== null && bytes >= 1 && bytes <= 1e10) return bytes;
@@ -41,7 +41,7 @@ export const link = {
   loss: share.optional().describe("The share of messages that are lost."),
   duplicate: share.optional().describe("The share of messages that arrive twice."),
   reorder: share.optional().describe("The share of messages that are overtaken."),
-  blocked: z.boolean().optional().describe("Whether the link is cut."),
+  blocked: z.boolean().optional().describe("Whether the link is blocked."),
   bandwidth: bandwidth
     .nullable()
     .optional()

@@ -62,7 +62,12 @@ const twoLosses = {
 };
 
 export const idleFaults: Case[] = application("tally", undefined, [
-  ["retries-late", "unknown", /lost no answer .*awaitLoss/, keptReplay("a replay whose loss ends early", {})],
+  [
+    "retries-late",
+    "unknown",
+    /lost no response .*awaitLoss/,
+    keptReplay("a replay whose loss ends early", {}),
+  ],
   [
     "retries-late",
     "invalid",
@@ -74,7 +79,7 @@ export const idleFaults: Case[] = application("tally", undefined, [
   [
     "retries",
     "unknown",
-    /answers of app-1 to db .* lost no answer/,
+    /answers of app-1 to db .* lost no response/,
     { script: script("a swapped loss", ...delay, ...during(loss("db", "app-1"))) },
   ],
   [
@@ -83,14 +88,14 @@ export const idleFaults: Case[] = application("tally", undefined, [
     undefined,
     {
       script: script("one answer lost", ...delay, ...during(loss("app-1", "db", 1))),
-      prints: noWarning("(\\d) of \\1 tested.* lost 1 answer"),
+      prints: noWarning("(\\d) of \\1 tested.* lost 1 response"),
     },
   ],
   [
     "slow",
     "valid",
     undefined,
-    { script: lostUnderWay, prints: /during: \d.* 1 of 1 tested.* lost 1 answer/ },
+    { script: lostUnderWay, prints: /during: \d.* 1 of 1 tested.* lost 1 response/ },
   ],
   [
     "retries",
@@ -104,7 +109,7 @@ export const idleFaults: Case[] = application("tally", undefined, [
     undefined,
     {
       script: script("a cut at a quiet moment", ...slowLink("db"), { isolate: "db" }, heal),
-      prints: /1 of 2 tested.* met no traffic.* warning The fault "partition .*" tested nothing/,
+      prints: /1 of 2 tested.* affected no traffic.* warning The fault "partition .*" tested nothing/,
     },
   ],
   [
@@ -125,6 +130,6 @@ export const idleFaults: Case[] = application("tally", undefined, [
       prints: noWarning("1 of 1 tested"),
     },
   ],
-  ["retries-a-get", "valid", undefined, { script: eachLost, prints: /No lost answer was traced to view,/ }],
-  ["none", "valid", undefined, { script: eachLost, prints: noWarning("lost 4 answers") }],
+  ["retries-a-get", "valid", undefined, { script: eachLost, prints: /No lost response was traced to view,/ }],
+  ["none", "valid", undefined, { script: eachLost, prints: noWarning("lost 4 responses") }],
 ]);

@@ -25,7 +25,7 @@ const outage: Script = {
 };
 
 export const till = application("till", "postgres", [
-  ["none", "valid", undefined, { script: lostAnswer, prints: /lost 1 answer/ }],
+  ["none", "valid", undefined, { script: lostAnswer, prints: /lost 1 response/ }],
   ["retries-with", "invalid", /charged 2 times/, { script: lostAnswer }],
   ["retries-function", "invalid", /charged 2 times/, { script: lostAnswer }],
   ["rounds-and-retries", "invalid", /charged 2 times/, { script: lostAnswer }],

@@ -26,7 +26,7 @@ it("leaves a counterexample of a user's file, which repeats after the file has c
   write("mutex.ts", read("mutex.ts").replace("++s.oks < peers.length", "++s.oks < 1"));
   const { status, stdout } = lightcone("explore mutex.ts --out found");
   expect(stdout).toContain(
-    '"one inside" is broken after 6 steps. No run within these bounds fails in fewer.',
+    '"one inside" is broken after 6 steps. No run within these bounds fails in fewer steps.',
   );
   expect(stdout).toMatch(
     /all steps of the minimised run[^]*\n\* 6 .* gets OK[^]*\nreport: +\S+report.html\n$/,

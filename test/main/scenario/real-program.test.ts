@@ -62,7 +62,7 @@ steps:
     do: [{ cut: { from: n1, to: n0 } }, { heal: cuts }]`;
   const { verdict } = await play(textOf(node("broadcast.mjs"), "broadcast", rest));
   expect(verdict.verdict).toBe("unknown");
-  expect(verdict.results[0]!.found).toContain("No one-way cut stopped a message");
+  expect(verdict.results[0]!.found).toContain("No one-way partition stopped a message");
 });
 
 const initOk = String.raw`sed 's/.*"src":\("[^"]*"\).*/{"src":"n0","dest":\1,"body":{"type":"init_ok","in_reply_to":1}}/'`;

@@ -271,7 +271,7 @@ it("opens a page of format 1 without running it, and a scenario from Windows, an
 
   await page.keyboard.press("ControlOrMeta+E");
   const dialog = page.getByRole("dialog");
-  expect(await dialog.getByRole("option", { name: "Session file" }).count()).toBe(0);
+  expect(await dialog.getByRole("option", { name: "Recording file" }).count()).toBe(0);
   await dialog.getByLabel("Format").selectOption("jsonl");
   const [download] = await Promise.all([
     page.waitForEvent("download"),

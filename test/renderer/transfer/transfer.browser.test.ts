@@ -198,7 +198,7 @@ it("saves what was done by hand as a scenario, plays it when it is dropped, and 
   await real.live(3).waitFor();
   await real.idle();
   await save();
-  await real.page.getByText("write a key, kill a node or cut the network").first().waitFor();
+  await real.page.getByText("write a key, kill a node or partition the network").first().waitFor();
   await real.running.call("data.put", { node: "node-1", key: "cart", value: "milk", w: 3 });
   await real.running.call("node.kill", { node: "node-3" });
   const path = await downloaded(real.page, save);

@@ -70,19 +70,15 @@ describe("files that are no scenario", () => {
     [
       "two texts that only look the same",
       `${head}label: { th\u00E9: { name: x }, "the\u0301": { name: y } }\n`,
-      'bad.yaml:3: "the\u0301" is written in two ways that look the same, its accents apart from their letters or not: copy one of them.',
+      'bad.yaml:3: "the\u0301" is written in two Unicode forms that look the same, with composed and with separate accents: use one form for both.',
     ],
-    ["a key twice", `${head}name: y\n`, 'bad.yaml:3: "name" stands twice here: keep one.'],
-    [
-      "an alias of nothing",
-      "name: *a\n",
-      "bad.yaml:1: the alias *a stands for nothing: no &a comes before it.",
-    ],
+    ["a key twice", `${head}name: y\n`, 'bad.yaml:3: "name" appears twice here: keep one.'],
+    ["an alias of nothing", "name: *a\n", "bad.yaml:1: the alias *a is not defined: no &a comes before it."],
     ["an alias of itself", "name: &a [*a]\n", 'bad.yaml:1: "name" must be a text, not a list.'],
     [
       "a bomb of aliases",
       bomb,
-      "bad.yaml: its aliases (*name) stand for too much: write out what they mean.",
+      "bad.yaml: its aliases (*name) expand to too much data: write out their values.",
     ],
     ["2 MiB", `name: ${"x".repeat(2 ** 21)}`, "bad.yaml: the file is larger than 1 MiB, and no scenario is."],
     ["a deep nest", "[".repeat(5_000), "bad.yaml:1: it is nested too deeply."],

@@ -178,9 +178,9 @@ describe("a run", () => {
 
   it("is told when a world answers what was not asked", () => {
     expect(() => begun().step({ kind: "returned", call: 2, answer: ok() }, 1)).toThrow(
-      "Call 2 is not under way",
+      "Call 2 is not in flight",
     );
-    expect(() => begun().step({ kind: "done", id: 7 }, 1)).toThrow("Act 7 is not under way");
+    expect(() => begun().step({ kind: "done", id: 7 }, 1)).toThrow("Act 7 is not in progress");
     expect(() => begun().step({ kind: "observed", id: 7, views: [] }, 1)).toThrow(
       "Observation 7 was not asked for",
     );

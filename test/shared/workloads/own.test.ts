@@ -170,11 +170,11 @@ it("a check does not take a failed attempt for a final read", () => {
 it.each<[RegExp, Rules, readonly Line[]]>([
   [/No add succeeded/, { model }, [good[1]!, ["list", null, [8], final]]],
   [/not read afterwards/, { model }, [good[0]!]],
-  [/A final read got no answer/, { model }, [good[0]!, ["list", null, undefined, final]]],
+  [/A final read got no response/, { model }, [good[0]!, ["list", null, undefined, final]]],
   [/No final read was made/, { check: noLoss }, [good[0]!, ["list", null, [7]]]],
-  [/A final read got no answer/, { check: noLoss }, [good[0]!, ["list", null, undefined, final]]],
+  [/A final read got no response/, { check: noLoss }, [good[0]!, ["list", null, undefined, final]]],
   [/only reads/, { check: noLoss }, [["list", null, [], final]]],
-  [/compared with no answer/, { model: { ...model, step: () => ({}) } }, good],
+  [/not compared with any response/, { model: { ...model, step: () => ({}) } }, good],
   [
     /has changed the state/,
     { model: { ...model, step: (_, { f }) => (f === "add" ? { output: 1 } : {}) } },

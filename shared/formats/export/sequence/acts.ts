@@ -30,7 +30,7 @@ function describeBegin(eventLog: EventLog, fault: Fault): string {
   const { groups, cut } = fault.partition;
   const all = groups.flat().length;
   const across = groups.reduce((sum, { length }) => sum + length * (all - length), 0);
-  return `network cut: ${cut.length === across ? groups.map(nodesLabel).join(" | ") : faultLabel(fault)}`;
+  return `partition: ${cut.length === across ? groups.map(nodesLabel).join(" | ") : faultLabel(fault)}`;
 }
 
 /**
@@ -50,7 +50,7 @@ function describeEnd(
   const isReplaced = standing.some((other) => other.kind === "process" && other.node === fault.node);
   if (isReplaced) return null;
   const name = laneName(eventLog, fault.node);
-  if (fault.status === "paused") return `${name} goes on`;
+  if (fault.status === "paused") return `${name} resumes`;
   const ended = faultIntervals(eventLog).find(({ endEvent }) => endEvent === by);
   return ended?.kind === "down" && ended.spawn !== undefined && isProcessStart(eventLog.event(by)!)
     ? `${name} is ready`

@@ -133,7 +133,11 @@ class Sequence {
 
   #stub({ message, fate, reason }: StubRow): Statement {
     if (fate === "lost") return this.#arrow(message, reason === null ? "(lost)" : `(lost: ${reason})`);
-    return this.#note("step", message.from, this.#sendLines(message, `(${fate}) sends`));
+    return this.#note(
+      "step",
+      message.from,
+      this.#sendLines(message, `(${fate === "under way" ? "in flight" : fate}) sends`),
+    );
   }
 
   #fault({ node, lines, down, gap }: FaultRow): Statement[] {

@@ -149,8 +149,8 @@ export class Steps {
     const open = this.#asked.get(mark)?.find(({ answered }) => answered === null);
     const phrase = describeInStory(this.#eventLog, request)!;
     if (open === undefined) return [phrase];
-    if (open.outcome === "failed") return [`${phrase}: no answer`];
-    return [`${phrase}: ${open.to === null ? (open.awaited ?? "under way") : "answer not recorded"}`];
+    if (open.outcome === "failed") return [`${phrase}: no response`];
+    return [`${phrase}: ${open.to === null ? (open.awaited ?? "pending") : "response not recorded"}`];
   }
 
   #replyLines(reply: RecordedEvent): string[] {

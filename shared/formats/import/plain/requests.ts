@@ -54,7 +54,7 @@ export function inferredSteps(files: readonly (readonly LineStep[])[], problems:
     problems.say(
       "No request id was found, so no arrows are drawn: if the lines have one, give a pattern with the group request.",
     );
-  else problems.say(`No request goes on in another lane, so no arrows are drawn. ${unknown}`);
+  else problems.say(`No request continues in another lane, so no arrows are drawn. ${unknown}`);
   return steps;
 }
 
@@ -88,7 +88,7 @@ function markLanes(steps: readonly LineStep[], written: readonly LineStep[], pro
     else continue;
     problems.add(
       step.place,
-      "only times put the line behind the one before it in its lane, so that order is marked as a guess",
+      "only timestamps order this line after the previous line of its lane, so that order is marked as a guess",
     );
   }
 }

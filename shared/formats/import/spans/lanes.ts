@@ -26,7 +26,7 @@ export function assignLanes(nodes: readonly SpanNode[], problems: Problems): Set
     crowded.add(name);
     problems.add(
       groups.get(processes[0]!)![0]!.span.place,
-      `a session can have ${nodesMax} lanes, so the least busy of the ${groups.size} processes share lanes whose names end in "others"`,
+      `a recording can have at most ${nodesMax} lanes, so the least busy of the ${groups.size} processes share lanes whose names end in "others"`,
     );
   };
   const surplus = services.length > nodesMax ? services.splice(nodesMax - 1) : [];

@@ -12,7 +12,7 @@ export const omissions = {
   linkAttributes: "the attributes of links are not imported",
   malformed: "attributes, events or links of the span have an unknown shape and were left out",
   notSpans: "an item in a list of spans, or in a list around it, has an unknown shape and was left out",
-  serverErrors: "the answer of the server lists errors, so spans may be missing",
+  serverErrors: "the server's response lists errors, so spans may be missing",
 } as const;
 
 /** The fields of a span in any format that a reader takes, or that only repeat others. */

@@ -169,7 +169,7 @@ export class Hand {
 
   /** Throws a RangeError with one sentence when the action is not possible. */
   act({ name, value }: HandAction | Action<"fire">, done: () => void): void {
-    if (this.#isReleased) throw new RangeError("Nothing waits after a release.");
+    if (this.#isReleased) throw new RangeError("No message or timer is pending after a release.");
     if (name === "fire") return this.#fire(value, done);
     if (name === "release") this.#release();
     else if (name === "deliver") this.#deliver(this.#find(value));

@@ -50,7 +50,7 @@ export function propertyDoubts(
       : []),
     ...unknownFields.map(
       (field) =>
-        `A property reads the field ${field}, which no node ever had. Correct the name, or give the field a first value.`,
+        `A property reads the field ${field}, which no node ever had. Correct the name, or give the field an initial value.`,
     ),
     ...unjudged.map(
       (name) =>
@@ -81,7 +81,7 @@ export function boundDoubts({ unreached }: Untested, { given, cutting, crashes }
       : []),
     ...(cutting.length > 0 && hidden.length > 0
       ? [
-          `${listed(hidden)} never ran, and runs were still cut by ${listed(cutting)}. Set ${cutting.length === 1 ? "that bound" : "those bounds"} yourself, or hunt.`,
+          `${listed(hidden)} never ran, and runs were still truncated by ${listed(cutting)}. Set ${cutting.length === 1 ? "that bound" : "those bounds"} yourself, or hunt.`,
         ]
       : []),
   ];

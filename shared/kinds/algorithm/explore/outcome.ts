@@ -97,7 +97,7 @@ function finding(facts: Facts, isExact: boolean): string {
         ? "It may need another order of the starts, which a hunt tries."
         : "Timers of random lengths may not allow that order.";
     return isConfirmed
-      ? `${what}. No run ${isExact ? "within these bounds" : "that was covered"} fails in fewer.`
+      ? `${what}. No run ${isExact ? "within these bounds" : "that was covered"} fails in fewer steps.`
       : `${what} of the model, but the simulator does not confirm it. ${doubt}`;
   }
   if (ended !== "finished" && ended !== "violated")
@@ -118,12 +118,12 @@ function boundSentences({ bounds, cut, other, also, ended, counterexample }: Fac
     return [own, "These bounds were finished, but the search beyond them was not."];
   if (ended !== "finished") return other === null ? [own] : [own, finished(other)];
   return [
-    cut.length === 0 ? "No bound has cut a run." : `Runs were cut by: ${listed(cut)}.`,
+    cut.length === 0 ? "No bound truncated a run." : `Runs were truncated by: ${listed(cut)}.`,
     ...also.map(finished),
     ...(other === null
       ? []
       : [
-          `With ${otherText(other.bounds, bounds)} it was not finished: ${soFar(other)}. Set these bounds to go on to the end.`,
+          `With ${otherText(other.bounds, bounds)} it was not finished: ${soFar(other)}. Set these bounds explicitly to finish that search.`,
         ]),
   ];
 }
@@ -137,7 +137,7 @@ function gaps({ needs }: Progress, maxDelay: number | null): string[] {
     ...needs.map(({ of, handler }) =>
       of === "now"
         ? `${handler} calls now(), ${moments}`
-        : `${handler} depends on random(), whose answers cannot all be tried. Only the numbers of one seed were covered.`,
+        : `${handler} depends on random(), whose values cannot all be tried. Only the numbers of one seed were covered.`,
     ),
   ];
 }
@@ -152,7 +152,7 @@ function reachSentences(
   return [
     ...(atEnd.length > 0 && cut.length > 0
       ? [
-          `atEnd was not judged in runs that were cut${isSampled ? ", apart from a sample" : ""}. Hunt to find a node that waits while messages keep flowing.`,
+          `atEnd was not judged in truncated runs${isSampled ? ", apart from a sample" : ""}. Hunt to find a node that waits while messages keep flowing.`,
         ]
       : []),
     ...sometimes.map((name) => `Sometimes "${name}": ${reached.includes(name) ? "reached" : "never true"}.`),
@@ -167,13 +167,13 @@ function methodSentences({ alike, randomIn, needs, collisionChance }: Progress):
   return [
     ...(changesTimers
       ? [
-          `random() is taken to change only the lengths of timers, as it did for the least, the greatest and ${parts} evenly spread answers (first in ${randomIn}). Every order that those lengths allow counts.`,
+          `random() is taken to change only the lengths of timers, as it did for the least, the greatest and ${parts} evenly spaced values (first in ${randomIn}). Every order that those lengths allow counts.`,
         ]
       : []),
     ...(alike.length > 0
-      ? [`Alike, so counted once: ${alike.map((names) => listed(names)).join("; ")}.`]
+      ? [`Symmetric, so counted once: ${alike.map((names) => listed(names)).join("; ")}.`]
       : []),
-    `The chance that two states had the same hash, so that one was missed, is about ${collisionChance.toExponential(0)}.`,
+    `The probability that a hash collision hid a state is about ${collisionChance.toExponential(0)}.`,
   ];
 }
 

@@ -45,7 +45,10 @@ const actions = {
     })
     .describe("Runs an action of the algorithm on a node."),
   crash: z
-    .strictObject({ node: nodeId, sends: count.describe("How many more of its messages leave.") })
+    .strictObject({
+      node: nodeId,
+      sends: count.describe("How many more messages it sends before it crashes."),
+    })
     .describe("Makes the node crash between two sends. Its disk has been saved by then."),
   betray: nodeId.describe("Makes the node a traitor: from now on it uses the handlers under `traitor`."),
 };
@@ -84,7 +87,9 @@ export const algorithmFormat = {
       .describe("Actions of an algorithm, by name. They replace the operations on keys."),
   },
   storm: {
-    traitors: count.optional().describe("So many nodes of an algorithm are traitors from the beginning."),
+    traitors: count
+      .optional()
+      .describe("The number of an algorithm's nodes that are traitors (Byzantine) from the beginning."),
   },
   faults: { crash: "A node of an algorithm crashes between two sends, and starts again." },
   expectations: {

@@ -3,7 +3,7 @@ import { plural } from "../../../text/phrases.ts";
 import type { Described } from "./session.ts";
 
 export const linkWords = {
-  fifo: "Messages arrive, in the order of sending",
+  fifo: "Messages arrive in the order sent (FIFO)",
   unordered: "Messages arrive, in any order",
   lossy: "Messages may be lost or duplicated",
 } as const;
@@ -14,7 +14,7 @@ export function assumptionsOf({ assumptions, nodes }: Described): string[] {
   return [
     linkWords[links],
     maxDelay === null ? "A message may take any time" : `A message takes at most ${maxDelay} ms`,
-    crashes === 0 ? "No node crashes" : `${crashing} may crash${restarts ? " and restart" : " for good"}`,
+    crashes === 0 ? "No node crashes" : `${crashing} may crash${restarts ? " and restart" : " permanently"}`,
     ...(traitors === 0 ? [] : [`Up to ${plural(traitors, "node")} may lie`]),
   ];
 }

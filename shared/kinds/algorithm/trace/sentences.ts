@@ -71,7 +71,7 @@ function changeSentence(event: RecordedEvent, eventLog: EventLog): string {
     ...changesOf(before.state, after.state, ""),
     ...changesOf(before.disk, after.disk, "disk."),
   ];
-  if (changes.length === 0) return `The state of ${event.node} stayed as it was.`;
+  if (changes.length === 0) return `The state of ${event.node} did not change.`;
   const more = changes.length > changesMax ? [`${changes.length - changesMax} more`] : [];
   return `${event.node} changed ${listed([...changes.slice(0, changesMax), ...more])}.`;
 }

@@ -23,7 +23,7 @@ export interface Effect {
 const nouns: Readonly<Record<NemesisFault, string>> = {
   partition: "partition",
   isolate: "isolation",
-  "one-way": "one-way cut",
+  "one-way": "one-way partition",
   pause: "pause",
   kill: "kill",
 };

@@ -30,7 +30,7 @@ export const programFormat = {
           .describe("True: judges by Maelstrom's rules, which ask for less evidence and pass more."),
       })
       .describe(
-        "The history is valid for the program's workload, every reply is well-formed, each kind of operation succeeds at least once, and each kind of cut stops a message.",
+        "The history is valid for the program's workload, every reply is well-formed, each kind of operation succeeds at least once, and each kind of partition stops a message.",
       ),
     figures: z
       .strictObject({
@@ -44,7 +44,7 @@ export const programFormat = {
           .describe("For broadcast and g-set: the highest median of the stable latencies."),
         stableLatency: duration.optional().describe("For broadcast and g-set: the longest stable latency."),
       })
-      .describe("The figures of a run of programs stay within these limits."),
+      .describe("The measurements of a run of programs stay within these limits."),
   },
 } as const satisfies KindFormat;
 

@@ -24,7 +24,7 @@ export function* programProblems(scenario: Scenario): Generator<Problem> {
   if (programSettingsOf(cluster).command[0] === "")
     yield {
       path: ["cluster", "settings", "command"],
-      message: `"command" begins with an empty text: name the program first, as in [node, ./echo.js]`,
+      message: `"command" begins with an empty string: name the program first, as in [node, ./echo.js]`,
     };
   yield* stormProblems(scenario);
   yield* clientProblems(scenario);
@@ -85,7 +85,7 @@ function* clientProblems(scenario: Scenario): Generator<Problem> {
     nodeOf.set(client, own);
     const at = [...path, "call", "client"];
     if (!client.startsWith("c"))
-      yield { path: at, message: `programs know a client by its first letter "c": write "c-${client}"` };
+      yield { path: at, message: `programs recognise a client by its first letter "c": write "c-${client}"` };
     else if (own !== node)
       yield { path: at, message: `the client "${client}" stays with ${own}: name another one for ${node}` };
   }

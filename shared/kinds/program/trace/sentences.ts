@@ -20,11 +20,13 @@ function replySentence(reply: RecordedEvent, eventLog: EventLog): string {
   const what = asked === undefined ? "a request" : askedText(asked);
   const after = asked === undefined ? "" : ` after ${duration(reply.at - asked.at)}`;
   if (error === "timeout" && body === undefined)
-    return `${reply.node} did not answer ${what}, and ${client} gave up${after}.`;
+    return `${reply.node} did not respond to ${what}, and ${client} timed out${after}.`;
   const other =
-    asked === undefined || asked.node === reply.node ? "" : ` The client had asked ${asked.node}.`;
+    asked === undefined || asked.node === reply.node
+      ? ""
+      : ` The client had sent the request to ${asked.node}.`;
   const outcome = error === null ? cut(outcomeText(reply)) : `error ${error}`;
-  return `${reply.node} answered ${what} of ${client}${after}: ${outcome}.${other}`;
+  return `${reply.node} responded to ${what} from ${client}${after}: ${outcome}.${other}`;
 }
 
 /** For a message, it follows the general sentence. Null when that is enough. */

@@ -58,7 +58,7 @@ export function refusalForSystem(
     default:
       if (lacked === undefined) return null;
       return lacked === "storage"
-        ? `The lab cannot read or break the disks of ${name}: kill a node and wipe its folder, or change its files yourself.`
+        ? `The lab cannot read or break the disks of ${name}: kill a node and wipe its data directory, or change its files yourself.`
         : `${command} is a command of Lightcone's own store, so ${name} does not have it.`;
   }
 }
@@ -78,5 +78,5 @@ function lackedUdp(
   { loss, duplicate, reorder }: Partial<LinkSettings>,
 ): string | null {
   if (hasUdp || ![loss, duplicate, reorder].some((share = 0) => share > 0)) return null;
-  return `${name} uses only TCP, which never loses, duplicates or reorders bytes: cut, delay or reset the link instead.`;
+  return `${name} uses only TCP, which never loses, duplicates or reorders bytes: block, delay or reset the link instead.`;
 }

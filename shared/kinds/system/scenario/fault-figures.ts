@@ -41,7 +41,7 @@ const requestsShownMax = 4;
 const effectNotes: Record<string, string> = {
   none: " that committed nothing",
   refused: " that the server refused",
-  unknown: " of which the lab cannot tell whether it wrote",
+  unknown: " that may or may not have written",
 };
 
 function countRequests(lost: readonly RecordedEvent[]): LostRequests[] {
@@ -65,7 +65,7 @@ function describeLost({ lostRequests = [] }: FaultEffect): string {
   const total = lostRequests.reduce((sum, { count }) => sum + count, 0);
   const shown = lostRequests.slice(0, requestsShownMax).map(describeRequests);
   if (lostRequests.length > requestsShownMax) shown.push("and others");
-  return `lost ${plural(total, "answer")}${shown.length > 0 ? ` (${shown.join(", ")})` : ""}`;
+  return `lost ${plural(total, "response")}${shown.length > 0 ? ` (${shown.join(", ")})` : ""}`;
 }
 
 /** In the order of their first cases. A fault that was not undone lasts until `end`, a time of the events. */
@@ -109,12 +109,12 @@ function describeHits(effect: FaultEffect): string | null {
     heldBytes ? `held ${amount(heldBytes)}` : [],
     passedBytes ? `${amount(passedBytes)} passed` : [],
     droppedDatagrams ? `dropped ${plural(droppedDatagrams, "datagram")}` : [],
-    clientRequests ? `met ${plural(clientRequests, "request")} of clients` : [],
+    clientRequests ? `affected ${plural(clientRequests, "client request")}` : [],
   ].flat();
-  if (parts.length > 0) return listed(parts) + (effect.operations > 0 ? "" : ", with no operation under way");
+  if (parts.length > 0) return listed(parts) + (effect.operations > 0 ? "" : ", with no operation in flight");
   if (messages > 0) return `stopped ${plural(messages, "message")}`;
-  if (!isOfLinks) return `${plural(effect.operations, "operation")} under way`;
-  return isPartial ? "its traffic was not recorded" : "met no traffic between nodes";
+  if (!isOfLinks) return `${plural(effect.operations, "operation")} in flight`;
+  return isPartial ? "its traffic was not recorded" : "affected no traffic between nodes";
 }
 
 /**
@@ -141,6 +141,6 @@ export function sparedWrites(record: RecordedRun, history: History): string[] {
   const spared = all.filter((f) => !certain.has(f) && !possible.has(f));
   if (spared.length === 0 || candidates.filter(({ length }) => length > 0).length < all.length) return [];
   return [
-    `No lost answer was traced to ${listed(spared, "or")}, so a wrong retry there may not show: lose more answers, or name its request with "after".`,
+    `No lost response was traced to ${listed(spared, "or")}, so a wrong retry there may not show: lose more responses, or name its request with "after".`,
   ];
 }

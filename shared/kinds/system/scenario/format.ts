@@ -20,7 +20,7 @@ const conditions = {
           .union([nodeId, nodeIds])
           .optional()
           .describe("This node has the role, or all of these. With count, only these are counted."),
-        count: z.number().int().min(0).optional().describe("Exactly so many nodes have it."),
+        count: z.number().int().min(0).optional().describe("The exact number of nodes that have the role."),
       }),
     })
     .describe("A running server has the role, by its latest sample."),

@@ -19,7 +19,7 @@ const missingActions: Readonly<Record<string, string>> = {
   clock: `the lab cannot set the clock of a real server: leave "clock" out`,
   rule: noRules,
   "end-rule": noRules,
-  clog: `a cut holds the bytes of real servers until it heals: use "cut"`,
+  clog: `a blocked link holds the bytes of real servers until it heals: use "cut"`,
 };
 
 /** An expectation may count these even if the system lacks them. */
@@ -160,7 +160,7 @@ function* udpProblems(scenario: Scenario, { name, hasUdp }: SystemInfo): Generat
     action.name === "link" ? [{ link: action.value, path: [...path, "link"] }] : [],
   );
   for (const fault of udpFaults) {
-    const message = `"${fault}" is for UDP, and the nodes of ${name} use only TCP: cut, delay or reset their links`;
+    const message = `"${fault}" is for UDP, and the nodes of ${name} use only TCP: block, delay or reset their links`;
     const index = scenario.storm?.faults.indexOf(fault) ?? -1;
     if (index >= 0) yield { path: ["storm", "faults", index], message };
     for (const { link, path } of [{ link: scenario.network, path: ["network"] }, ...links])

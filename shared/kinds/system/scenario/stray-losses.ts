@@ -19,9 +19,9 @@ export function lossesBeyondTimes(faults: readonly FaultCase[]): string[] {
   const warnings = faults.flatMap(({ name, event, lost = [] }) => {
     const { times = Infinity, after } = detailOf(event, "lose-answers");
     if (lost.length <= times) return [];
-    const fact = `The fault "${name}" lost ${lost.length} answers`;
+    const fact = `The fault "${name}" lost ${lost.length} responses`;
     if (after !== undefined || !lost.some(isOfPossibleWrite))
-      return `${fact}, because "times" counts no refused request, and no later answer on a connection that it has hit.`;
+      return `${fact}, because "times" counts no refused request, and no later response on a connection that it has hit.`;
     const writes = lost.filter((each) => isOfPossibleWrite(each) || isOfKnownWrite(each));
     const choices = requestsOf(writes).map((request) => `"after: ${request}"`);
     const advice = choices.length === 0 ? 'name the request with "after"' : `add ${listed(choices, "or")}`;
@@ -45,6 +45,6 @@ export function backgroundLosses(record: RecordedRun, faults: readonly FaultCase
     );
   if (writes.length === 0 || writes.some(meetsOperation)) return [];
   return [
-    `No operation was under way when ${listed(requestsOf(writes), "or")} lost its answer, so only background work was tested. Name the write that you mean with "after".`,
+    `No operation was in flight when ${listed(requestsOf(writes), "or")} lost its response, so only background work was tested. Name the write that you mean with "after".`,
   ];
 }

@@ -23,7 +23,7 @@ export function quietKills(record: RecordedRun): string[] {
     .filter(([, same]) => same.every(({ action, operations }) => action !== undefined && operations === 0))
     .map(
       ([name]) =>
-        `The fault "${name}" met no operation, so it may have cut off no work: kill the node during the load.`,
+        `The fault "${name}" overlapped no operation, so it may not have interrupted any work: kill the node during the load.`,
     );
 }
 

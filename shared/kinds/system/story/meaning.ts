@@ -47,7 +47,7 @@ export function withLoner(timed: TimedFault): TimedFault {
   if (fault.kind !== "partition" || fault.groups?.length !== 2) return timed;
   const [loner, others] = fault.groups.toSorted((a, b) => a.length - b.length);
   const isAlone = loner!.length === 1 && others!.length > 1 && fault.cut?.length === 2 * others!.length;
-  return isAlone ? { ...timed, fault: { ...fault, text: `network cut: ${loner![0]} is alone` } } : timed;
+  return isAlone ? { ...timed, fault: { ...fault, text: `partition: ${loner![0]} is isolated` } } : timed;
 }
 
 /** A fault says how much it has held. `own` are its bands: several, when one act has blocked several links. */

@@ -133,7 +133,7 @@ function connectionFaults(
   const acts = eventLog.lab.filter(
     (act) => act.name === "lose-answers" && detailOf(act, "lose-answers").id === loss,
   );
-  const words = `The lab threw away an answer of ${lost.node} to ${ofClient === true ? "a client at " : ""}${caller} (lose-answers).`;
+  const words = `The lab dropped a response from ${lost.node} to ${ofClient === true ? "a client at " : ""}${caller} (lose-answers).`;
   return {
     answer: [...resets, claiming(words, is(lost, { name: "answer-lost" }), inOrder(asked, lost, reply))],
     sentences: [...resets, ...[...acts, lost].map((event) => inquiry.tell(event))],
@@ -158,7 +158,7 @@ function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEv
       inquiry.tell(reply),
       ...(obstacles.length + broken.answer.length > 0
         ? meanwhile
-        : [claiming(`No fault lay on the links of ${node} meanwhile.`, ...open)]),
+        : [claiming(`No fault affected the links of ${node} during that time.`, ...open)]),
     ],
     sentences: inquiry.inTime([
       ...[asked, reply].map((event) => inquiry.tell(event)),
@@ -237,7 +237,7 @@ export function explainKnown(inquiry: Inquiry, event: RecordedEvent, source?: Wr
       ? `No bytes from another node are recorded at ${node} before this.`
       : silent.length === 0
         ? `Bytes from ${listed(deliveries.map(({ peer }) => peer!).sort())} had just been delivered to ${node}.`
-        : `${node} had got nothing ${listed(silent.map(({ peer, at: last }) => `from ${peer} for ${duration(at - last)}`))}.`;
+        : `${node} had received nothing ${listed(silent.map(({ peer, at: last }) => `from ${peer} for ${duration(at - last)}`))}.`;
   const since = deliveries.length === 0 ? -Infinity : Math.min(...silent.map((delivery) => delivery.at));
   const blindness = since === Infinity ? null : blindnessOf(eventLog, since, at);
   const doubt = blindness === null ? "" : ` More may have come, because ${blindness}.`;

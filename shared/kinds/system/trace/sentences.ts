@@ -72,18 +72,19 @@ function replySentence(reply: RecordedEvent, eventLog: EventLog): string {
         : Array.isArray(value) && value.length > listedMax
           ? plural(value.length, "value")
           : cut(valueText(value));
-    return `${server} answered ${what}${after}: ${answer}${size === undefined ? "" : " (only the beginning is recorded)"}.`;
+    return `${server} responded to ${what}${after}: ${answer}${size === undefined ? "" : " (only the beginning is recorded)"}.`;
   }
   const effect =
     reply.op === "get" ? "" : definite === true ? " It had no effect." : " It may have had an effect.";
   const where = server === reply.node ? "" : ` at ${server}`;
-  if (error === "timeout") return `No answer came to ${what}${where}, and it gave up${after}.${effect}`;
+  if (error === "timeout")
+    return `There was no response to ${what}${where}, and it timed out${after}.${effect}`;
   return `${what.replace(/^a/, "A")} failed${where}${after}: ${cut(error ?? "no reason is recorded").replace(/\.$/, "")}.${effect}`;
 }
 
 function roleSentence(sample: RecordedEvent, eventLog: EventLog): string {
   const role = roleOf(sample);
-  if (role === null) return `${sample.node} did not answer when the lab asked for its role.`;
+  if (role === null) return `${sample.node} did not respond when the lab asked for its role.`;
   const others = leadersIn(eventLog, sample.node).includes(role) ? otherLeaders(eventLog, sample) : [];
   const rivals =
     others.length === 0 ? "" : ` By the latest samples, so did ${listed(others.map(({ node }) => node))}.`;
@@ -93,7 +94,7 @@ function roleSentence(sample: RecordedEvent, eventLog: EventLog): string {
 function lostAnswerSentence(event: RecordedEvent): string {
   const { request = "a request", as } = detailOf(event, "answer-lost");
   const seen = as === "timeout" ? "heard nothing more on that connection" : "got a reset instead";
-  return `${event.node} answered “${request}” of ${callerText(event)}, and the lab lost that answer. The caller ${seen}, and cannot know what became of its request.`;
+  return `${event.node} responded to “${request}” from ${callerText(event)}, and the lab dropped that response. The caller ${seen}, and cannot know what became of its request.`;
 }
 
 /** The whole sentence. Null when the general one is enough. */
@@ -120,6 +121,6 @@ export function caveatOf({ type, name }: RecordedEvent): string | null {
     return "A role is a sample of what the node believes. It changed at some time since the sample before, and two nodes may both believe that they lead.";
   if (name === "log") return "A log line reaches the lab late, so its place on the lane proves no order.";
   return name === "request" || name === "reply"
-    ? "A client shares the cuts of the node at which it is located. Its own traffic has no arrows."
+    ? "A client is on the same side of a partition as the node at which it is located. Its own traffic has no arrows."
     : null;
 }

@@ -12,7 +12,7 @@ export const saidSchema = z.strictObject({
   on: z
     .enum(["mark", "message"])
     .optional()
-    .describe("Whether the words stand at the event or along its message."),
+    .describe("Whether the words are shown at the event or along its message."),
 });
 export type Said = z.infer<typeof saidSchema>;
 
@@ -61,8 +61,8 @@ export const diagramSchema = z
       ),
     cone: label.describe("The light cone of this event."),
     concurrent: pair,
-    next: pair.describe("A request that was answered, and one that began after that."),
-    cut: z.array(label).min(2).describe("A cut through the diagram, behind one event of each lane."),
+    next: pair.describe("A request that completed, and another that began after that."),
+    cut: z.array(label).min(2).describe("A cut through the diagram, after one event of each lane."),
   })
   .partial();
 export type DiagramOptions = z.infer<typeof diagramSchema>;

@@ -222,6 +222,6 @@ expect: [{ no-lost-writes: true }]`,
 it("warns of a pass in which no write followed a heal", () => {
   const [late, early] = [simulate(healingAt("3s")), simulate(healingAt("1s"))];
   expect([late.status, early.status]).toEqual([0, 0]);
-  expect(late.stdout).toMatch(/^verdict: holds\nwarning +No write followed the heal/m);
-  expect(early.stdout).not.toContain("No write followed");
+  expect(late.stdout).toMatch(/^verdict: holds\nwarning +No write was made after a partition healed/m);
+  expect(early.stdout).not.toContain("No write was made after");
 });

@@ -15,7 +15,7 @@ it.concurrent("an expected invalid history holds, and leaves its page, logs and 
 expect: [{ check: { model: register, is: invalid } }]`);
   const { code, stdout } = await cli("run a.yaml --allow-code");
   expect(stdout).toContain("Not linearizable: a read found");
-  expect(stdout.match(/^fault.*/gm)).toEqual([expect.stringMatching(/partition .*: met no traffic/)]);
+  expect(stdout.match(/^fault.*/gm)).toEqual([expect.stringMatching(/partition .*: affected no traffic/)]);
   expect([code, /^report:.*/m.exec(stdout)?.[0]]).toEqual([0, `report:   ${join("run-a-1", "report.html")}`]);
   // The run stops its servers, which no export may show as a fault.
   expect((await cli("export run-a-1 --format csv")).stdout).toMatch(/^(?![^]*stopped)[^]*partition/);

@@ -82,7 +82,7 @@ describe("lightcone", () => {
     const words = "export commit.lightcone --output";
     expect(lightcone(`${words} out.puml`, cwd)).toEqual(refusal("replace it with --force"));
     expect(lightcone(`${words} out.puml --force --key none`, cwd)).toEqual(
-      refusal("No event of this session fits"),
+      refusal("No event of this recording matches"),
     );
     expect(readFileSync(join(cwd, "out.puml"), "utf8")).toBe("mine");
     expect(lightcone(`${words} commit.lightcone --force`, cwd)).toEqual(refusal("is the input"));

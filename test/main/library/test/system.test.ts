@@ -75,7 +75,7 @@ describe("a system in a test", () => {
     await system.loseAnswers({ after: "no such request" });
     await system.call("A", "put", { key: "colour", value: "blue" });
     await system[end]();
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining("lost no answer"), "LightconeWarning");
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining("lost no response"), "LightconeWarning");
   });
 
   it("refuses a wrong step in one sentence, and goes on", async () => {

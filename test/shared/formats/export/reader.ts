@@ -64,7 +64,7 @@ function readSequence(language: (typeof languages)["mermaid"], text: string): Re
     if (note) {
       reading.notes.push({ ...here, words });
       for (const [, number] of words.matchAll(/^\((\d+)\) sends/gm)) numbered.set(number!, here);
-      if (words.startsWith("(under way)")) reading.arrows.push({ tail: here, head: null, words });
+      if (words.startsWith("(in flight)")) reading.arrows.push({ tail: here, head: null, words });
     }
     if (!arrow) continue;
     const tail = arrow["dashed"] ? numbered.get(/^\((\d+)\)/.exec(words)![1]!) : here;

@@ -65,8 +65,8 @@ it("PlantUML and TikZ name held bytes, and do not call lost ones under way", () 
   const [plantuml, tikz] = [exported("plantuml", failover()), exported("tikz", failover())];
   expect(plantuml).toMatch(/sends.*APPEND.*\(held\)/);
   expect(plantuml).toMatch(/\(lost: its/);
-  expect(lettersOf("tikz", tikz)).toMatch(/isalone,held150B.*APPENDtoB:lost/);
-  expect(plantuml + tikz).not.toMatch(/under way/);
+  expect(lettersOf("tikz", tikz)).toMatch(/isisolated,held150B.*APPENDtoB:lost/);
+  expect(plantuml + tikz).not.toMatch(/under way|in flight|pending/);
 });
 
 describe("a Jepsen history", () => {
@@ -90,13 +90,13 @@ describe("a Jepsen history", () => {
       (format: "edn" | "knossos", session = sessionIn(run)) =>
       () =>
         written(format, session);
-    expect(refusal("edn")).toThrow(/^run: the session has no request of a client .*: .*jsonl/);
+    expect(refusal("edn")).toThrow(/^run: the recording has no client request .*: .*jsonl/);
     run.call("A", "promote", null);
-    expect(refusal("edn")).toThrow(/no request of a client that reads or writes data/);
+    expect(refusal("edn")).toThrow(/no client request that reads or writes data/);
     run.call("A", "add", 1);
     expect(refusal("knossos")).toThrow(/only a set: export it as edn/);
     expect(refusal("edn", await partOf(sessionIn(run), { node: "C" }))).toThrow(
-      /the chosen part has no request/,
+      /the chosen part has no client request/,
     );
   });
 });

@@ -272,7 +272,7 @@ describe("JSON Lines with vector clocks", () => {
     const ends = [{ type: "send", message: "m" }, { type: "receive", message: "m" }, { message: "n" }];
     const { notes } = read(linesOf(events.map((each, index) => ({ ...each, ...ends[index] }))));
     expect(notes.join()).toMatch(
-      /line 3.*not the type "send".*line 4.*news that no message in the file brings/,
+      /line 3.*not the type "send".*line 4.*a dependency that no message in the file explains/,
     );
   });
 });

@@ -308,6 +308,6 @@ describe("requests", () => {
 
 it("says what to do when there is nothing to save", () => {
   const idle = [lab(500, "note", { text: "look" }), ...put(1_000, "1 tea", everywhere, { load: true })];
-  expect(() => save(idle)).toThrow("write a key, kill a node or cut the network, then save again");
+  expect(() => save(idle)).toThrow("write a key, kill a node or partition the network, then save again");
   expect(() => save([[0, "shop", "ORDER"]], null)).toThrow("This session is an imported log");
 });

@@ -52,7 +52,7 @@ it.each([
   ["timer: {}", 'a.ts:4: There is no field "timer": did you mean "timers"?'],
   ['nodes: ["A B"]', 'a.ts:4: A node cannot be named "A B"'],
   ['nodes: ["lab"]', "the lab's own lane"],
-  ["nodes: [1]", "write a text"],
+  ["nodes: [1]", "write a string"],
   ["on: {\nask() {} }", 'a.ts:5: The message type "ask" must be written in capitals, such as ASK.'],
   ["on: { ASK: 1 }", '"on.ASK" must be a function'],
   ['links: "FIFO"', '"links" must be "fifo", "unordered" or "lossy"'],

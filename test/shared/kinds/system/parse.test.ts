@@ -90,7 +90,7 @@ it.each([
   [`${running("[x]")}    after: [other]`, '9: there is no process "other"'],
   [
     `${running("[x]")}    after: [b]\n  b: { run: [x], after: [main] }`,
-    "9: the processes wait in a circle (main after b after main)",
+    "9: the processes have a circular dependency (main after b after main)",
   ],
   [
     adding("setup: [{ run: [x], needs: [first] }]"),
@@ -99,7 +99,7 @@ it.each([
   [adding("log: { show: 'a(' }"), '6: "show" is not a regular expression (unterminated group)'],
   ...["../a", "/etc/a", "a/../../b", "{here}/a", "C:\\a"].map((path) => [
     adding(`files: [{ path: '${path}', text: x }]`),
-    `6: "${path}" is not inside the node's folder`,
+    `6: "${path}" is not inside the node's data directory`,
   ]),
 ])("mistake %#", (text, sentence) => {
   expect(() => parseSystem(text, "s.yaml")).toThrow(sentence);

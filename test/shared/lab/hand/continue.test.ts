@@ -324,7 +324,7 @@ it.each<[string, (lab: Lab) => Promise<unknown>]>([
     },
   ],
   [
-    "The lab cannot do",
+    "The lab cannot repeat",
     async (lab) => {
       await new Instructor(lab).begin();
       await lab.call("disk.fault", { node: "node-1", fault: { kind: "power-cut" } });

@@ -107,8 +107,8 @@ describe("a mistake gets a sentence with its line", () => {
     ["look: [write]", "look: [wirte]", 'is "wirte", and no label has this name'],
     ["right: v0 or v1", "right: v2", '"right" is "v2", which is not one of the "choices"'],
     ["next: [first answered,", "next: [nobody,", 'is "nobody", and no label has this name'],
-    ["set: { cluster.replication", "set: { steps.99.replication", 'this file has no place "steps.99'],
-    ["set: { cluster.replication", "set: { __proto__.replication", 'this file has no place "__proto__'],
+    ["set: { cluster.replication", "set: { steps.99.replication", 'this file has no field at "steps.99'],
+    ["set: { cluster.replication", "set: { __proto__.replication", 'this file has no field at "__proto__'],
     ["key: k, nth: 2 }", "key: k, after: second asked }", "no label further up has this name"],
     ["caption: Client 1", `caption: ${"long ".repeat(40)}`, "170"],
   ])("%s as %s", (from, to, sentence) => {

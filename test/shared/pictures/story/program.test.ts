@@ -32,7 +32,7 @@ describe("the story of programs", () => {
       "write 3: timed out",
     ]);
     expect(sentenceOf(forwarded, run.eventLog)).toMatch(
-      /^n1 answered “cas 1→2” for key 0 of c1.*had asked n0\.$/,
+      /^n1 responded to “cas 1→2” for key 0 from c1.*had sent the request to n0\.$/,
     );
   });
 

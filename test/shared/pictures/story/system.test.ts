@@ -73,7 +73,7 @@ describe("the story of real servers", () => {
   it("draws one of the messages that a cut has held, and counts them all", () => {
     const story = storyOf(lostWrites(20).run);
     expect(story.arrows.filter(({ wasHeld }) => wasHeld)).toHaveLength(1);
-    expect(story.faults.map(({ text }) => text)).toEqual(["network cut: A is alone, held 8.0 kB"]);
+    expect(story.faults.map(({ text }) => text)).toEqual(["partition: A is isolated, held 8.0 kB"]);
     expect(story.bars.at(-1)!.text).toBe("read: 0 (via C)");
   });
 

@@ -49,7 +49,7 @@ function judged(workload: string, events: readonly object[], isWrong = false) {
 it("warns of a pass whose only cut heals when the load ends", () => {
   expect(judged("g-set", cut(300, 1_000))).toEqual([
     "holds",
-    expect.stringMatching(/^No write followed the heal/),
+    expect.stringMatching(/^No write was made after a partition healed/),
   ]);
 });
 

@@ -118,7 +118,7 @@ describe("the final reads", () => {
     expect(judged(linKv(), mute)).toMatchObject({
       verdict: "unknown",
       found: expect.stringMatching(
-        /^A final read got no answer from n1, .*\(n1 last answered at \d\.\d s\).*There is no leader\.$/,
+        /^A final read got no response from n1, .*\(n1 last responded at \d\.\d s\).*There is no leader\.$/,
       ),
     });
   });

@@ -67,7 +67,7 @@ expect: [check: { model: kv, is: ${is} }]`;
     const steps = "steps: [{ at: 2s, do: { isolate: node-1 } }, { after: 1s, do: { heal: all } }]";
     const { verdict } = play(parsed(store, `load: { for: 1s }\n${steps}\nexpect: [no-lost-writes: true]`));
     expect(verdict.results).toMatchObject([
-      { verdict: "unknown", found: expect.stringMatching(/^No fault met an operation/) },
+      { verdict: "unknown", found: expect.stringMatching(/^No fault overlapped a client operation/) },
     ]);
   });
 
@@ -128,12 +128,12 @@ it.each([
   [
     store,
     "workload: kafka",
-    "cannot answer the workload kafka: choose unique-ids, lin-kv or txn-rw-register",
+    "does not support the workload kafka: choose unique-ids, lin-kv or txn-rw-register",
   ],
   [store, "workload: lin-kv", 'lin-kv needs strong keys: add "consistency: strong"'],
   [strong, "workload: lin-kv, clients: 5", '"clients" must be a multiple of 6'],
   [strong, "workload: lin-kv, mix: { put: 1 }", 'leave "mix" out'],
-  ["kind: register, nodes: 3", "workload: lin-kv", 'cannot answer the workload lin-kv: use "mix"'],
+  ["kind: register, nodes: 3", "workload: lin-kv", 'does not support the workload lin-kv: use "mix"'],
   [
     "kind: program, nodes: 1, settings: { command: [x], workload: echo }",
     "workload: g-set",

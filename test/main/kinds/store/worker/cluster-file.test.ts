@@ -134,9 +134,9 @@ describe("a file that is not one gets a sentence", () => {
     ["", /must be like "replication: \{factor: 3/],
     ["- 1", /must be like/],
     ["replication: [", /cluster\.yaml:1: this is not well-formed YAML/],
-    ["replication: {factor: 3, factor: 4}", /cluster\.yaml:1: "factor" stands twice here/],
-    ["replication: *settings", /cluster\.yaml:1: the alias \*settings stands for nothing/],
-    [manyAliases, /cluster\.yaml: its aliases \(\*name\) stand for too much/],
+    ["replication: {factor: 3, factor: 4}", /cluster\.yaml:1: "factor" appears twice here/],
+    ["replication: *settings", /cluster\.yaml:1: the alias \*settings is not defined/],
+    [manyAliases, /cluster\.yaml: its aliases \(\*name\) expand to too much data/],
     ["replication: {}\n---\nreplication: {}", /cluster\.yaml:2: a second document begins here/],
     ["replication: {conflict_resolution: {__proto__: set}}", /"__proto__" cannot be a name/],
   ])("%j", (yaml, sentence) => {

@@ -101,7 +101,7 @@ it.each([
   [
     "db: { system: etcd }",
     '"{db.client.listen}"',
-    "app.yaml:6: {db.client.listen} is not a placeholder: that address leads past the lab",
+    "app.yaml:6: {db.client.listen} is not a placeholder: that address bypasses the lab",
   ],
   [
     "db: { system: etcd }",

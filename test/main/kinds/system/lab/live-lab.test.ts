@@ -43,7 +43,7 @@ describe("a live cluster of real servers", () => {
     );
     expect((await ask("B", "get")).result).toBeNull();
     await eventually(async () => expect((await check("kv")).verdict).toBe("invalid"));
-    await expect(check("set-full")).rejects.toThrow("no operation of this session fits the model");
+    await expect(check("set-full")).rejects.toThrow("no operation of this recording fits the model");
   });
 
   it("has a load on a key of its own", async () => {

@@ -28,7 +28,7 @@ it.each<[string, string, Partial<Counter>]>([
   ["unknown", '"two" under atEnd was not judged', { atEnd: { two: isAt(2) } }],
   [
     "holds",
-    "atEnd was not judged in runs that were cut",
+    "atEnd was not judged in truncated runs",
     { atEnd: { small: (all) => all.every(({ state }) => state.count < 1e15) } },
   ],
   ["unknown", "It has no property", { always: {} }],
@@ -226,9 +226,9 @@ const reading = (always: Record<string, (all: Loose[]) => boolean>) =>
 
 it.each<[string, string, Partial<Counter>]>([
   ["holds", "Handlers: 3 of 3 reached.", ticking(40)],
-  ["unknown", "timers.alarm never ran, and runs were still cut by timeouts", ticking(5_000)],
+  ["unknown", "timers.alarm never ran, and runs were still truncated by timeouts", ticking(5_000)],
   ["holds", "1 of 2 reached, but not timers.unused", { timers: { unused: () => undefined } }],
-  ["holds", "No bound has cut a run.", { ...once, always: {}, atEnd: { "counts on the action": isAt(1) } }],
+  ["holds", "No bound truncated a run.", { ...once, always: {}, atEnd: { "counts on the action": isAt(1) } }],
   ["violated", '"two" is broken after 1 step.', { ...once, atEnd: { two: isAt(2) } }],
   ["violated", '"small" is broken after 1 step.', { atEnd: { small: isAt(0) } }],
   ["unknown", '"any" under atEnd was not judged', { ...ticking(5_000), atEnd: { any: () => true } }],

@@ -215,10 +215,10 @@ describe("faults", () => {
   it("count for each kind by itself", () => {
     const rest = storm("partition, one-way");
     const events = [partition, lost, heal, oneWay("n1"), oneWay("n2")];
-    expect(judged({ rest, events, blocked: 1 }).found).toContain("No one-way cut stopped a message");
+    expect(judged({ rest, events, blocked: 1 }).found).toContain("No one-way partition stopped a message");
     expect(judged({ rest, events: [...events, lost], blocked: 2 })).toMatchObject({
       verdict: "holds",
-      found: expect.stringContaining("1 partition stopped 1 message. 1 one-way cut stopped 1 message."),
+      found: expect.stringContaining("1 partition stopped 1 message. 1 one-way partition stopped 1 message."),
     });
   });
 

@@ -41,7 +41,7 @@ it("says which answers were lost, and which of them may be those of reads", () =
   for (const request of ["EVAL", "INCR", "INCR"])
     run.local("B", "answer-lost", { loss: 1, request, effect: request === "EVAL" ? "unknown" : "write" });
   expect(describeFaultEffect(effectsOf(run)[0]!)).toContain(
-    "lost 3 answers (2 × INCR, 1 × EVAL of which the lab cannot tell whether it wrote)",
+    "lost 3 responses (2 × INCR, 1 × EVAL that may or may not have written)",
   );
 });
 

@@ -23,13 +23,15 @@ function played(loss: Detail, ...answers: string[]) {
 
 it("says that more answers were lost than `times`, and names each `after` that bounds them", () => {
   expect(lossesBeyondTimes(played({ times: 1 }, "EVAL unknown", "INCR write").faults)).toEqual([
-    'The fault "lose the next answer after a write" lost 2 answers, because a possible write does not use up "times". To lose only 1, add "after: EVAL" or "after: INCR".',
+    'The fault "lose the next answer after a write" lost 2 responses, because a possible write does not use up "times". To lose only 1, add "after: EVAL" or "after: INCR".',
   ]);
 });
 
 it("advises no `after` where the loss has one", () => {
   const { faults } = played({ times: 1, after: "EVALSHA" }, "EVALSHA refused", "EVALSHA unknown");
-  expect(lossesBeyondTimes(faults)).toEqual([expect.stringMatching(/lost 2 answers, .* no refused request/)]);
+  expect(lossesBeyondTimes(faults)).toEqual([
+    expect.stringMatching(/lost 2 responses, .* no refused request/),
+  ]);
 });
 
 it.each([[{ times: 2 }], [{}]])("has no such warning for two answers under %j", (loss) => {
@@ -44,6 +46,6 @@ it.each<[Detail, string[], number]>([
   [{}, ["EVAL unknown"], 0],
 ])("under %j with the lost answers %j, warns %i times of background work", (loss, answers, count) => {
   const { record, faults } = played(loss, ...answers);
-  const warning = expect.stringMatching(/^No operation was under way when DEL lost its answer/);
+  const warning = expect.stringMatching(/^No operation was in flight when DEL lost its response/);
   expect(backgroundLosses(record, faults)).toEqual(Array(count).fill(warning));
 });

@@ -15,7 +15,7 @@ it("warns only of a step's kill that met no operation", () => {
   const run = new SystemRun();
   const { at } = run.lab("kill", { node: "A" });
   const record = { events: run.events, calls: [], stepFaults: [{ from: at, to: at }] };
-  expect(quietKills(record)).toEqual([expect.stringContaining('"A killed" met no operation')]);
+  expect(quietKills(record)).toEqual([expect.stringContaining('"A killed" overlapped no operation')]);
   expect(quietKills({ ...record, stepFaults: [] })).toEqual([]);
   const calls = [{ invoked: 1, returned: 2, invokedAt: at - 1, returnedAt: at + 1 }];
   expect(quietKills({ ...record, calls })).toEqual([]);

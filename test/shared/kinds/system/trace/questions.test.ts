@@ -50,14 +50,14 @@ describe("why, for real servers", () => {
     run.lab("link", { from: "B", to: "C", settings: { blocked: true } });
     run.call("A", "put", "v", { ok: false, error: "timeout" });
     const reply = run.events.findLast(({ name }) => name === "reply")!;
-    expect(why(run, reply)).toMatch(/\. No fault lay on the links of A meanwhile\.$/);
+    expect(why(run, reply)).toMatch(/\. No fault affected the links of A during that time\.$/);
   });
 
   it.each<[string, (run: SystemRun) => void]>([
-    ["the lab threw away an answer of B to A", (run) => run.loseAnswer("B", "A", "INSERT 0 1")],
+    ["the lab dropped a response from B to A", (run) => run.loseAnswer("B", "A", "INSERT 0 1")],
     ["the lab reset 2 connections", (run) => run.lab("reset", { from: "A", connections: 2 })],
-    ["No fault lay", (run) => run.loseAnswer("B", "C", "INSERT 0 1")],
-    ["No fault lay", (run) => run.lab("reset", { from: "B", to: "C", connections: 2 })],
+    ["No fault affected", (run) => run.loseAnswer("B", "C", "INSERT 0 1")],
+    ["No fault affected", (run) => run.lab("reset", { from: "B", to: "C", connections: 2 })],
   ])("names the faults of a failed request's own node: %s", (words, fault) => {
     const run = new SystemRun();
     run.lab("lose-answers", { id: 1 });
@@ -87,7 +87,7 @@ describe("why, for real servers", () => {
   it("says for how long a node had heard nothing before its role changed", () => {
     const { run, elected } = staleRead();
     expect(why(run, elected)).toMatch(
-      /^A was cut off\. B had got nothing from A for 1\.\d+ s\. A role is a sample/,
+      /^A was cut off\. B had received nothing from A for 1\.\d+ s\. A role is a sample/,
     );
   });
 

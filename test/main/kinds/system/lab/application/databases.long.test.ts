@@ -41,5 +41,5 @@ it.skipIf(isServerMissing("postgres")).each([
   writeFileSync(join(cwd, "storm.yaml"), JSON.stringify(scenario));
   const { code, said } = await lightcone("run", join(cwd, "storm.yaml"), "--allow-code", "--seed", "1");
   expect(code, said).toBe(exitCode);
-  expect(said).toMatch(/lost [1-9]\d* answers/u);
+  expect(said).toMatch(/lost [1-9]\d* responses/u);
 });
