@@ -68,10 +68,10 @@ export const clusterCommands: readonly WindowCommand[] = [
   },
   {
     id: "load.toggle",
-    title: (state) => (state.lab?.load.running === true ? "Pause the load" : "Run the load"),
+    title: (state) => (state.lab?.load.running === true ? "Stop the load" : "Start the load"),
     group: "Cluster",
     keys: ["Space"],
-    keywords: "pause traffic operations",
+    keywords: "run pause traffic operations",
     needs: ["load"],
     live: true,
     enabled: (state) => state.lab !== null,

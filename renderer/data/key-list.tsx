@@ -13,6 +13,8 @@ import { useSubject } from "../base/subject.ts";
 /** Most rows that are drawn. The filter finds the others. */
 const rowsMax = 200;
 
+const operationNames = { put: "write", get: "read", delete: "delete" } as const;
+
 /** All keys that were written or read so far, with the last operation and a sign for concurrent versions. */
 export function KeyList(props: { readonly model: SessionModel; readonly isLive: boolean }) {
   const { model, isLive } = props;
@@ -48,7 +50,7 @@ export function KeyList(props: { readonly model: SessionModel; readonly isLive: 
       )}
       <ul>
         {names.slice(0, rowsMax).map((key) => {
-          const { op, at, node: last } = model.keys.get(key)!;
+          const { op, at } = model.keys.get(key)!;
           const conflict = model.conflicts.get(key);
           return (
             <li key={key}>
@@ -68,7 +70,7 @@ export function KeyList(props: { readonly model: SessionModel; readonly isLive: 
                 <span className={styles["last"]}>
                   {op === "found"
                     ? "no request recorded"
-                    : `${op.toUpperCase()} on ${last}, ${agoText(model.at - at)} ago`}
+                    : `${operationNames[op]} ${agoText(model.at - at)} ago`}
                 </span>
               </button>
             </li>

@@ -42,7 +42,9 @@ export function Failure(
 
 export function LoadButton({ isRunning }: { readonly isRunning: boolean }) {
   return (
-    <Button onClick={() => runCommand("load.toggle")}>{isRunning ? "Pause the load" : "Run the load"}</Button>
+    <Button onClick={() => runCommand("load.toggle")}>
+      {isRunning ? "Stop the load" : "Start the load"}
+    </Button>
   );
 }
 

@@ -21,7 +21,7 @@ function NoRequests() {
     <EmptyState
       icon={ChartScatter}
       title="Failures and latencies of requests appear here"
-      action={canLoad && <Button onClick={() => runCommand("load.toggle")}>Run the load</Button>}
+      action={canLoad && <Button onClick={() => runCommand("load.toggle")}>Start the load</Button>}
     />
   );
 }

@@ -129,6 +129,6 @@ describe("the registry of commands", () => {
     expect(title("node.pause")).toBe("Resume node-2");
     expect(title("node.kill")).toBe("Kill node-2");
     expect(title("undo")).toBe("Undo and restart node-4");
-    expect(title("load.toggle")).toBe("Pause the load");
+    expect(title("load.toggle")).toBe("Stop the load");
   });
 });

@@ -21,7 +21,7 @@ export async function cutUnderLoad(page: Page, wait: (isCut: boolean) => Promise
   await click(bar, "Heal");
   await wait(false);
   await loadMenu(page).click();
-  await page.getByRole("menuitem", { name: "Pause the load" }).click();
+  await page.getByRole("menuitem", { name: "Stop the load" }).click();
   await outlineRow(page, /nodes 4, 5 cut off/i).click();
   await page.getByRole("rowheader", { name: "at nodes 4, 5" }).first().waitFor();
   await page.getByRole("tab", { name: "Requests", selected: true }).waitFor();

@@ -112,7 +112,7 @@ describe("a program in the window", () => {
       await page.getByRole("menu").waitFor({ state: "detached" });
     }
     expect(texts.join("\n")).not.toMatch(ofOtherKinds);
-    expect(texts[2]).toContain("Run the load");
+    expect(texts[2]).toContain("Start the load");
     expect(complaints).toEqual([]);
   });
 });
