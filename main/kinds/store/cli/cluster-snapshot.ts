@@ -105,12 +105,12 @@ async function carryOut(
       const lines = list.snapshots.flatMap(linesOf);
       if (lines.length === 0)
         lines.push('There are no cluster snapshots. "lightcone cluster-snapshot take" makes one.');
-      return [list, ...lines, ...list.unreachable.map((node) => `${node} did not answer.`)];
+      return [list, ...lines, ...list.unreachable.map((node) => `${node} did not respond.`)];
     }
     case "verify": {
       const manifest = await folder?.verify();
       const sound = manifest === undefined ? await client.verify(name) : summaryOf(manifest.id, manifest);
-      return [sound, `Snapshot ${sound.id} is sound: ${partsText(sound)}.`];
+      return [sound, `Snapshot ${sound.id} is intact: ${partsText(sound)}.`];
     }
     case "collect": {
       const { id } = await client.collect(name, new SnapshotFolder(out!));
@@ -122,7 +122,9 @@ async function carryOut(
     }
     case "delete": {
       const deleted = await client.delete(name);
-      const rest = deleted.unreachable.map((node) => `${node} did not answer: delete again when it is back.`);
+      const rest = deleted.unreachable.map(
+        (node) => `${node} did not respond: delete again when it is back.`,
+      );
       return [deleted, `Snapshot ${name} is deleted.`, ...rest];
     }
   }

@@ -41,7 +41,7 @@ export function clusterCommand(): Command {
     )
     .option(
       "--wait <duration>",
-      `how long to wait at most: status for a healthy cluster, the others for their end (default: ${waitText(usualWaitMs.status)} for status, else ${waitText(usualWaitMs.others)})`,
+      `how long to wait for a healthy cluster (status), or for the action to finish (default: ${waitText(usualWaitMs.status)} for status, else ${waitText(usualWaitMs.others)})`,
       timeLimit(0),
     )
     .option("--force", "decommission although fewer than N nodes remain, or evict a node that is not dead")
@@ -65,13 +65,13 @@ export function clusterCommand(): Command {
 }
 
 const helpText = `
-status        lists the members, and says what keeps the cluster from being healthy.
+status        lists the members, and reports any health problems.
 decommission  lets the node at --url hand over its keys. It then stays out of the cluster, also after a restart.
 rejoin        lets a decommissioned node join again.
-evict         takes out a node that will not come back. The others make new copies of its keys.
+evict         removes a node that will not come back. The other nodes re-replicate its keys.
 cleanup       lets each member drop the keys that it no longer owns, once all their owners have them.
 
-Each waits for its end, and is safe to repeat. Ctrl+C ends only the waiting.
+Each action waits until it has finished, and is safe to repeat. Ctrl+C stops only the waiting.
 Exit codes: 0 healthy or done, 1 not healthy, not possible now, failed or not done in time,
 2 the node cannot be reached, or refuses the token.
 A full node is not healthy, but status still ends with 0, so that a script can go on to restart it.`;

@@ -15,11 +15,11 @@ export function mergeCheckCommand(): Command {
 }
 
 const helpText = `
-The concurrent values of a key become one by merge(a, b), two at a time, on whichever node and in whatever order. So
-the function must be commutative, associative and idempotent. It has the language and nothing else: no modules, no
-clock, no chance, 100 ms for a call and 64 MiB of memory.
+merge(a, b) combines the concurrent values of a key, two at a time, on any node and in any order. So the function
+must be commutative, associative and idempotent. It runs in a sandbox without modules, a clock or random numbers,
+and is limited to 100 ms per call and 64 MiB of memory.
 
-The file may export examples, an array of values it is made for; on any other text it may throw.
+The file may export examples, an array of typical values. The function may throw on input of any other form.
 
 The file union.js could be:
   export const examples = ['["milk"]', '["eggs","milk"]'];
@@ -35,7 +35,7 @@ async function checkFile(file: string): Promise<number> {
     const found = await checkLaws(tried);
     const lines =
       found.verdict === "lawful"
-        ? [`${file} held in ${found.trials} trials: it may be used.`]
+        ? [`${file} passed ${found.trials} trials: it may be used.`]
         : found.verdict === "broken"
           ? [`${file} breaks a law. ${found.law}`, ...found.lines]
           : [`${file}: ${found.why}`];

@@ -17,9 +17,9 @@ export function restoreCommand(): Command {
   return new Command("restore")
     .argument("<snapshot>", "a snapshot file, as lightcone snapshot --out writes it")
     .argument("<data-dir>", "a new directory, or an empty one")
-    .option("--node-id <id>", "the node it is for (default: the node of the snapshot)", nodeId)
-    .option("--cluster <name>", "the cluster it is for (default: that of the snapshot)")
-    .option("--force", "set aside what is in the directory")
+    .option("--node-id <id>", "id of the restored node (default: the node of the snapshot)", nodeId)
+    .option("--cluster <name>", "name of its cluster (default: the cluster of the snapshot)")
+    .option("--force", "move the directory's existing contents aside")
     .addHelpText("after", helpText)
     .action(async (file: string, dataDir: string, { nodeId: node, cluster, force }: RestoreFlags) => {
       await assertSound(file);
@@ -30,12 +30,12 @@ export function restoreCommand(): Command {
 }
 
 const helpText = `
-The node goes back to what it held when the snapshot was made, and every number of its own is taken a million further:
-a timestamp that it gave out after the snapshot must never stand for something else. What it acknowledged since, other
-nodes bring back when it joins them; alone, that is lost.
+The node returns to its state at the time of the snapshot. Its own counters are raised by a million, so that it never
+reuses a timestamp that it issued after the snapshot. Writes that it acknowledged since then are recovered from the
+other replicas when it joins them. On a single node, they are lost.
 
-With --node-id of another node the data is taken over and the identity is not: not who its neighbours were, nor what it
-kept for others. Never run two nodes of one name.`;
+With a different --node-id, the new node gets the data, but not the old node's identity, member list or hints.
+Never run two nodes with the same id.`;
 
 function nodeId(text: string): NodeId {
   if (isNodeId(text)) return text;
@@ -56,15 +56,15 @@ async function assertSound(file: string): Promise<void> {
 function linesOf({ owner, info, from, movedTo }: Restored, dataDir: string): string[] {
   const { node, cluster } = owner;
   const at = new Date(from.head.at).toISOString();
-  const data = `${info.rows} rows as after transaction ${from.head.position} of ${from.owner.node}, ${at}`;
+  const data = `${info.rows} rows as of transaction ${from.head.position} of ${from.owner.node}, ${at}`;
   const isOther = node !== from.owner.node;
   return [
     ...(movedTo === null ? [] : [`The old contents of ${dataDir} were moved to ${dataDir}/${movedTo}.`]),
     `${dataDir} belongs to ${node} of cluster "${cluster}": ${data}.`,
-    `Its own counter goes on after ${info.clock[node]} and its log after ${info.position}, so that no number is used twice.`,
+    `Its own counter continues after ${info.clock[node]} and its log after ${info.position}, so that no number is used twice.`,
     ...(isOther
       ? [
-          `${node} has the data of ${from.owner.node} and an identity of its own: what ${from.owner.node} wrote keeps its name.`,
+          `${node} has the data of ${from.owner.node} and an identity of its own: the writes of ${from.owner.node} keep their actor name.`,
         ]
       : []),
     `Start it with: lightcone node --node-id=${node} --cluster=${cluster} --data-dir=${dataDir}`,

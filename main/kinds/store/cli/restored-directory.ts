@@ -73,7 +73,7 @@ export function restore(options: RestoreOptions, formerOwner: LogOwner | null): 
     const owner = ownerFor(options, from.owner, formerOwner);
     if (contentsOf(dataDir).length > 0 && !force) {
       throw new Error(
-        `${dataDir} is not empty: restore into a new directory, or use --force to set aside what is there.`,
+        `${dataDir} is not empty: restore into a new directory, or use --force to move its contents aside.`,
       );
     }
     const isSameNode = owner.node === from.owner.node;
@@ -109,12 +109,12 @@ function ownerFor(
 ): LogOwner {
   if (formerOwner !== null && node === null && formerOwner.node !== from.node) {
     throw new Error(
-      `${file} is a snapshot of ${from.node}, and ${dataDir} belongs to ${formerOwner.node}: say --node-id=${formerOwner.node} to give ${formerOwner.node} the data of ${from.node}, or --node-id=${from.node} to make it the directory of ${from.node}.`,
+      `${file} is a snapshot of ${from.node}, and ${dataDir} belongs to ${formerOwner.node}: use --node-id=${formerOwner.node} to give ${formerOwner.node} the data of ${from.node}, or --node-id=${from.node} to make it the directory of ${from.node}.`,
     );
   }
   if (formerOwner !== null && cluster === null && formerOwner.cluster !== from.cluster) {
     throw new Error(
-      `${file} is a snapshot of cluster "${from.cluster}", and ${dataDir} belongs to "${formerOwner.cluster}": say --cluster=${formerOwner.cluster} to take the data over.`,
+      `${file} is a snapshot of cluster "${from.cluster}", and ${dataDir} belongs to "${formerOwner.cluster}": use --cluster=${formerOwner.cluster} to take the data over.`,
     );
   }
   return { node: node ?? from.node, cluster: cluster ?? from.cluster };

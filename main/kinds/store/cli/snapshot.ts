@@ -56,9 +56,9 @@ export function snapshotCommand(): Command {
 }
 
 const helpText = `
-The node is to be stopped: its log is read as at a start, and what it leads to is written down. The next start reads that
-and only what the log has after it. A running node takes snapshots by itself, and now when it is asked; it keeps them
-in its own directory.`;
+For a stopped node, this replays the log and saves the resulting state as a snapshot. The next start loads the snapshot
+and replays only the later transactions. A running node takes snapshots automatically, or on request with --url, and
+keeps them in its data directory.`;
 
 function ofStopped(dataDir: string, { out }: SnapshotFlags, schema: Schema): string[] {
   if (isDirectoryInUse(dataDir)) {
@@ -91,15 +91,14 @@ function ofStopped(dataDir: string, { out }: SnapshotFlags, schema: Schema): str
 function taken({ owner, snapshots }: StoppedNode, recovered: ReturnType<typeof recover>): string[] {
   const { position, clock, versions, tables } = recovered;
   const there = snapshots.list().find((info) => info.position === position);
-  if (there !== undefined)
-    return [`The newest snapshot is of the end of the log already: ${describe(there)}.`];
+  if (there !== undefined) return [`The newest snapshot already covers the whole log: ${describe(there)}.`];
   const head = { position, clock, at: Date.now(), versions, index: tables.index };
   const writer = beginMarked(snapshots, head, markFor(kv.downgradeMark, tables));
   return [`Snapshot of ${owner.node}: ${describe(writeRows(writer, tables.rowsBeside([])))}.`];
 }
 
 const describe = ({ name, rows, bytes, position }: SnapshotInfo) =>
-  `${plural(rows, "row")} as after transaction ${position}, ${sizeText(bytes)}, ${name}`;
+  `${plural(rows, "row")} as of transaction ${position}, ${sizeText(bytes)}, ${name}`;
 
 function exported({ owner, snapshots }: StoppedNode, position: number, out: string): string {
   const snapshot = snapshots.open(position);

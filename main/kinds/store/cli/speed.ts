@@ -41,7 +41,7 @@ export function speedCommand(): Command {
       (text) => checked({ seconds: Number(text) }, "a number from 0.1 to 60").seconds,
       usual.seconds,
     )
-    .option("--json", "print one JSON object a row")
+    .option("--json", "print one JSON object per row")
     .action(async ({ json = false, ...plan }: SpeedPlan & { json?: boolean }) => {
       const signal = abortOnInterrupt(1);
       const line = new StatusLine();

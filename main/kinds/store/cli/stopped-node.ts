@@ -104,7 +104,7 @@ export function openStores(dataDir: string, owner: LogOwner): StoppedNode {
     const kinds = readKinds(new NodeMeta(database)) ?? foundKinds(place) ?? { log: "sqlite", base: "sqlite" };
     if (kinds.log === "memory") {
       throw new Error(
-        `${dataDir} holds no log: its node kept it in memory, and it is gone with the process.`,
+        `${dataDir} holds no log: its node kept the log in memory, so it was lost when the process ended.`,
       );
     }
     const stores = storesOf(kinds, place);

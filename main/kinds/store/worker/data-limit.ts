@@ -34,7 +34,7 @@ const stages: readonly Stage[] = [
   {
     from: 1.2,
     level: "no-copies",
-    meaning: "Memory is overfull, so copies from other nodes are dropped too",
+    meaning: "Memory is overfull, so writes replicated from other nodes are dropped too",
   },
   {
     from: 1.4,

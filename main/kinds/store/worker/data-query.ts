@@ -52,7 +52,8 @@ export function parseQuery(query: string, replicas: number): Asked {
 function written(w: string | undefined, ack: string | undefined, replicas: number): number | undefined {
   const when = oneOf("ack", ack, ["sync", "async"] as const);
   if (when === undefined) return level("w", w, replicas);
-  if (w !== undefined) throw new HttpError("bad_input", "ack and w say the same; leave one of them out.");
+  if (w !== undefined)
+    throw new HttpError("bad_input", "ack and w set the same option; leave one of them out.");
   return when === "async" ? ackLevels.asynchronous() : ackLevels.synchronous(replicas);
 }
 

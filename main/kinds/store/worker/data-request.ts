@@ -146,11 +146,11 @@ function parseBody(body: unknown, op: "put" | "delete"): Body {
   if (context !== undefined && !isContext(context)) {
     throw new HttpError(
       "bad_input",
-      `"context" must map node names to positive whole numbers, as an earlier answer gave it.`,
+      `"context" must map node names to positive whole numbers, as returned in an earlier response.`,
     );
   }
   if (session !== undefined && typeof session !== "string") {
-    throw new HttpError("bad_input", `"session" must be text, as an earlier answer gave it.`);
+    throw new HttpError("bad_input", `"session" must be text, as returned in an earlier response.`);
   }
   for (const name in body) {
     if (name === "value" ? op === "put" : ["context", "session", "if"].includes(name)) continue;

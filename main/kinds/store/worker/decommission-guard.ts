@@ -33,7 +33,7 @@ const repeatMs = 50;
 const whyNotCounted = {
   asking: "is being decommissioned too",
   going: "is about to leave or stop",
-  silent: "does not answer",
+  silent: "does not respond",
 };
 
 export class DecommissionGuard {

@@ -10,13 +10,19 @@ export const storeFlags = (): readonly Option[] =>
       appendListed,
       [],
     )
-    .option("--existing-cluster", "on an empty disk, begin no new cluster until all seeds have answered")
+    .option(
+      "--existing-cluster",
+      "on an empty disk, do not form a new cluster until all seeds have responded",
+    )
     .option("--gossip [boolean]", "probe and gossip with other nodes; false runs alone", "true")
     .option("--preset <preset>", "timing of membership: lab, lan or classroom", "lan")
-    .option("--membership <json>", 'single values of the preset, e.g. {"probeInterval": "100ms"}')
+    .option(
+      "--membership <json>",
+      'override individual values of the preset, e.g. {"probeInterval": "100ms"}',
+    )
     .option("--n <count>", "replicas of a key", "3")
-    .option("--r <count>", "replies a read waits for", "2")
-    .option("--w <count>", "durable copies a write waits for", "2")
+    .option("--r <count>", "read quorum: responses that a read waits for", "2")
+    .option("--w <count>", "write quorum: acknowledgements that a write waits for", "2")
     .option(
       "--replication <json>",
       'settings of replication, e.g. {"sloppy": true, "conflicts": {"cart:": "set"}}',
@@ -24,7 +30,7 @@ export const storeFlags = (): readonly Option[] =>
     .option("--auto-cleanup", "drop the keys that this node no longer owns, once all their owners have them")
     .option(
       "--cluster-file <yaml>",
-      "factor, consistency and conflict resolution in one file; flags win over it",
+      "factor, consistency and conflict resolution in one file; flags take precedence",
     )
     .option(
       "--merge <name=file>",
@@ -39,4 +45,4 @@ export const storeFlags = (): readonly Option[] =>
       [],
     )
     .option("--allow-stale-reads", "accept r + w of n or less: reads may then miss writes", false)
-    .option("--virtual-nodes <count>", "points on the ring for each node", "150").options;
+    .option("--virtual-nodes <count>", "number of virtual nodes per node", "150").options;

@@ -15,7 +15,7 @@ export function merkleTree(subject: Subject, range: string | null, prefix: strin
   const { node, replica } = subject;
   const ranges = replica.merkle;
   if (ranges === null) {
-    throw new HttpError("unavailable", "The trees are being brought up to date; ask again in a moment.");
+    throw new HttpError("unavailable", "The Merkle trees are being updated; try again in a moment.");
   }
   const { forest, fingerprint } = ranges;
   if (range === null) {
@@ -36,7 +36,7 @@ export function merkleTree(subject: Subject, range: string | null, prefix: strin
   if (tree === undefined) {
     throw new HttpError(
       "not_found",
-      `${node} holds no key of the range "${range}"; without a range, those it holds are listed.`,
+      `${node} holds no key of the range "${range}"; leave out the range to list the ranges that it holds.`,
     );
   }
   const at = readPrefix(prefix);

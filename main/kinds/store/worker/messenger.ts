@@ -28,7 +28,7 @@ export type Reply<Answer> = { readonly answer: Answer } | { readonly problem: st
 const repeatMs = 1_000;
 const triesMax = 6;
 
-const silence = (node: NodeId): Reply<never> => ({ problem: `${node} does not answer.` });
+const silence = (node: NodeId): Reply<never> => ({ problem: `${node} does not respond.` });
 
 export class Messenger {
   readonly #subject: Subject;

@@ -47,7 +47,7 @@ export class OperationMetrics {
       ),
       histogram(
         "lightcone_request_duration_seconds",
-        "Time from a request's arrival to its reply.",
+        "Request latency, from arrival to response.",
         Object.entries(this.#latencies).flatMap(([op, latency]) => latency.samples({ op })),
       ),
     ];
@@ -57,7 +57,7 @@ export class OperationMetrics {
 /** The metric that counts each event: its name and its help. */
 const countedEvents = new Map<string, readonly [string, string]>([
   ["hints-delivered", ["lightcone_hints_delivered_total", "Hints made durable by their owner."]],
-  ["hints-dropped", ["lightcone_hints_dropped_total", "Hints given up."]],
+  ["hints-dropped", ["lightcone_hints_dropped_total", "Hints that were dropped."]],
   [
     "discarded",
     ["lightcone_versions_discarded_total", "Versions that lost to a concurrent one under last-write-wins."],
@@ -69,7 +69,7 @@ const countedEvents = new Map<string, readonly [string, string]>([
       "Retried requests that were recognised by their token and not carried out again.",
     ],
   ],
-  ["REPLICATE", ["lightcone_read_repairs_total", "Copies sent to replicas that a read found out of date."]],
+  ["REPLICATE", ["lightcone_read_repairs_total", "Read repairs sent to stale replicas."]],
 ]);
 
 /** Whether an event is needed for the metrics, whoever else sees it. */
@@ -102,11 +102,7 @@ export function nodeMetrics(
   const counts = { ...storage.store.counts, ...host.counts, ...peers.counts };
   const hints = replica.hints().map(({ target, keys }) => [target, keys] as const);
   return [
-    gauge(
-      "lightcone_hints_waiting",
-      "Keys kept for owners that cannot be reached, by owner.",
-      byLabel("owner", hints),
-    ),
+    gauge("lightcone_hints_waiting", "Hints held for unreachable owners, by owner.", byLabel("owner", hints)),
     counter("lightcone_commits_total", "Transactions on the node's file.", counts.commits),
     counter(
       "lightcone_fsyncs_total",
@@ -126,7 +122,7 @@ export function nodeMetrics(
     ]),
     gauge(
       "lightcone_members",
-      "Members as this node believes them to be.",
+      "Members by status, as this node sees them.",
       byLabel("status", statusesOf(subject)),
     ),
     counter(
@@ -140,7 +136,7 @@ export function nodeMetrics(
     ),
     counter(
       "lightcone_keys_handed_over_total",
-      "Keys sent to their new owners because a node joined, left or was refilled.",
+      "Keys sent to their new owners because a node joined, left or was resynced.",
       replica.keysHandedOver,
     ),
     counter(
@@ -155,7 +151,7 @@ export function nodeMetrics(
     ),
     gauge("lightcone_keys", "Keys in the store, deleted ones included.", replica.keys.size),
     gauge("lightcone_conflicts", "Keys with more than one live version.", replica.conflicts().length),
-    gauge("lightcone_active_rumours", "Rumours still being told.", replica.rumours().length),
+    gauge("lightcone_active_rumours", "Rumours that are still being gossiped.", replica.rumours().length),
     gauge("lightcone_local_health", "Lifeguard's multiplier; 0 is healthy.", replica.localHealth),
     gauge("lightcone_incarnation", "This node's incarnation.", replica.incarnation),
   ];
@@ -193,8 +189,12 @@ export function raftMetrics(groups: readonly Group[]): Metric[] {
     return gauge(`lightcone_raft_${name}`, help, byLabel("group", values));
   };
   return [
-    ofGroups("term", "The present term.", ({ raft }) => raft.term),
-    ofGroups("has_leader", "1 while this node hears a leader.", ({ raft }) => raft.leader !== null),
+    ofGroups("term", "The current term.", ({ raft }) => raft.term),
+    ofGroups(
+      "has_leader",
+      "1 while this node is in contact with a leader.",
+      ({ raft }) => raft.leader !== null,
+    ),
     ofGroups("is_leader", "1 while this node is the leader.", ({ raft }) => raft.role === "leader"),
     ofGroups("commit_index", "Last entry that is committed and applied here.", ({ raft }) => raft.log.commit),
     ofGroups("last_index", "Last entry in this node's log.", ({ raft }) => raft.log.lastIndex),
@@ -216,7 +216,7 @@ export function limitMetrics(data: MemoryUse, connections: ConnectionLimit): Met
     gauge("lightcone_heap_used_bytes", "Used part of the heap, garbage included.", heapUsed),
     gauge("lightcone_heap_limit_bytes", "Size to which the heap may grow.", heapBytesMax()),
     gauge("lightcone_resident_memory_bytes", "Resident memory of the process.", rss),
-    gauge("lightcone_upload_bytes", "Large bodies of requests that are not answered yet.", uploads.bytes),
+    gauge("lightcone_upload_bytes", "Large bodies of requests in flight.", uploads.bytes),
     gauge("lightcone_upload_limit_bytes", "Budget of all large bodies together.", uploads.bytesMax),
     gauge("lightcone_connections", "Open connections to the node's port.", connections.count),
     gauge("lightcone_connections_limit", "Connections above which clients are refused.", connections.max),

@@ -69,7 +69,7 @@ const schema = nodeOptions
     if (r > n || w > n) refuse(`--r and --w must not be larger than --n (n=${n}, r=${r}, w=${w}).`);
     else if (r + w <= n && !staleReads)
       refuse(
-        `--r plus --w must be larger than --n, or reads miss writes (n=${n}, r=${r}, w=${w}); --allow-stale-reads if that is meant.`,
+        `--r plus --w must be larger than --n, or reads miss writes (n=${n}, r=${r}, w=${w}); use --allow-stale-reads if that is intended.`,
       );
     const problem = problemOfSettings(
       { ...replicationDefaults, ...withoutAbsent(options.replication) },

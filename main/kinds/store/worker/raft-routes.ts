@@ -101,7 +101,7 @@ const recover: Route = async ({ subject, host }, _query, request) => {
   );
   throw new HttpError(
     "bad_input",
-    `This was a dry run. To recover, send {"accept_data_loss": true}: strong writes that no node in reach has will be lost. The result would be: ${plan}`,
+    `This was a dry run. To recover, send {"accept_data_loss": true}: strong writes that no reachable node has will be lost. The result would be: ${plan}`,
   );
 };
 

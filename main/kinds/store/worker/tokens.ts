@@ -83,7 +83,7 @@ export class Tokens {
     if (dot === -1 || text.slice(dot + 1) !== this.#seal(encoded)) {
       throw new HttpError(
         "bad_context",
-        `This ${kind} is not as this cluster issued it (changed, cut off, or another cluster's); ${remedy[kind]}.`,
+        `This ${kind} is not valid for this cluster (it was changed, truncated, or issued by another cluster); ${remedy[kind]}.`,
       );
     }
     return written[kind];
@@ -102,7 +102,7 @@ const remedy: Readonly<Record<Kind, string>> = {
 const damaged = (kind: Kind) =>
   new HttpError(
     "bad_input",
-    `This is not a ${kind}, or only a part of one; send it exactly as an earlier answer gave it, or ${remedy[kind]}.`,
+    `This is not a ${kind}, or only a part of one; send it exactly as an earlier response returned it, or ${remedy[kind]}.`,
   );
 
 /**

@@ -38,7 +38,7 @@ export async function ask<Body>(
     throw new Error(`The server at ${client.url} is not a Lightcone node: check the address.`);
   if (reason === "unknown_route" || isOldUnknownRoute(message)) {
     throw new UnknownRoute(
-      `The node at ${client.url} does not know ${path}: it is of an earlier version, or of another kind than the store.`,
+      `The node at ${client.url} does not know ${path}: it runs an earlier version, or is not a store node.`,
     );
   }
   throw code === "replaying" ? new Replaying(message) : new Failure(message);
@@ -73,7 +73,8 @@ export class Progress {
       try {
         const found = await step();
         if (typeof found !== "string") return found;
-        if (this.isOver) throw new Failure(`The time of --wait is over, and the work goes on. ${found}`);
+        if (this.isOver)
+          throw new Failure(`The --wait timeout has expired, but the operation continues. ${found}`);
         answeredAt = performance.now();
         this.#show(found);
       } catch (error) {

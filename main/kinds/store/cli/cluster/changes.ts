@@ -95,7 +95,7 @@ export async function evict(
           ? `only ${asked} is left`
           : result.may_be_lost.some(({ held_only_by: gone }) => gone.some((node) => node === id))
             ? "the others have taken its ranges over"
-            : "the others have new copies of its keys";
+            : "the others have re-replicated its keys";
       return done(result, `${id} is evicted: ${keys}.`, ...lossesIn(ring));
     }
     const isStranded =
@@ -112,7 +112,7 @@ export async function evict(
     }
     const awaited = ring.moves.find(({ about }) => about === id)?.waiting_for ?? [];
     const dead = awaited.filter((node) => members[node]?.status === "dead");
-    return `The cluster makes new copies of the keys of ${id}${waiting(awaited)}.${adviceOn(dead)}`;
+    return `The cluster is re-replicating the keys of ${id}${waiting(awaited)}.${adviceOn(dead)}`;
   });
 }
 

@@ -24,11 +24,11 @@ const triesMax = 3;
 const obstacleWords: Readonly<Record<CleanupObstacle, string>> = {
   dead: "is dead: start it again, or evict it if it will not come back",
   no_answer:
-    'does not confirm its copies: see whether "lightcone cluster status" calls it full, and check the network',
-  other_ring: "knows another ring: repeat this when the cluster is healthy",
-  earlier_version: "is of an earlier version, which cannot take part in a cleanup: upgrade it",
+    'does not confirm that it has the keys: see whether "lightcone cluster status" reports it as full, and check the network',
+  other_ring: "has a different view of the ring: repeat this when the cluster is healthy",
+  earlier_version: "runs an earlier version, which cannot take part in a cleanup: upgrade it",
   not_durable:
-    "has no durable log, so its copies cannot replace those on a disk: start it without --log memory and --sync off",
+    "has no durable log, so it cannot replace a replica that is on disk: start it without --log memory and --sync off",
 };
 
 const describeObstacle = (node: string, obstacle: CleanupObstacle): string =>
@@ -81,7 +81,7 @@ export async function cleanup(
 
 /** Resolves with a sentence when the member cannot be asked. */
 async function firstView(client: NodeClient, node: string): Promise<CleanupView | string> {
-  const absent = `${node} does not answer at ${client.address}. If it has another address from here, run "lightcone cluster cleanup ${node}" with that --url.`;
+  const absent = `${node} does not respond at ${client.address}. If it has another address from here, run "lightcone cluster cleanup ${node}" with that --url.`;
   try {
     const view = await ask<CleanupView>(client, "GET", cleanupPath);
     return view.node_id === node ? view : absent;
@@ -106,7 +106,7 @@ function cleanUpNode(client: NodeClient, first: CleanupView, progress: Progress)
     // The node counts from 0 again after a restart.
     cleaned += now < total ? now : now - total;
     total = now;
-    if (status === "ring_moving") return `${node} waits until no node joins, leaves or is refilled.`;
+    if (status === "ring_moving") return `${node} waits until no node is joining, leaving or resyncing.`;
     if (status === "counting") return `${node} looks for keys that it does not own.`;
     if (status === "idle") {
       const problems =
@@ -135,5 +135,5 @@ function lineOf({ node_id: node, keys_cleaned_up: cleaned, keys_awaiting_cleanup
 
 function extraCopiesOf({ extra_copies: count }: Outcome): string {
   if (count === null || count === 0) return "";
-  return ` It keeps ${counted(count, "key")} of other nodes, because a write asked for more than N copies: it had ?n=, or N was higher then.`;
+  return ` It keeps ${counted(count, "key")} of other nodes, because a write asked for more than N replicas: it had ?n=, or N was higher then.`;
 }

@@ -128,9 +128,9 @@ function problemsOf(
   reachesOthers: boolean,
 ): string[] {
   if (status === "dead") return [`${node} is dead: start it again, or evict it if it will not come back.`];
-  if (status === "suspected") return [`${node} is suspected: it does not answer.`];
+  if (status === "suspected") return [`${node} is suspected: it does not respond.`];
   if (phase !== "serving") return [`${node} is ${phase ?? "joining"}: its keys are moving.`];
-  if (ready === null && reachesOthers) return [`${node} does not answer at ${address}, where it should be.`];
+  if (ready === null && reachesOthers) return [`${node} does not respond at its address ${address}.`];
   return ready === false ? [`${node} is not ready. ${reasons.join(" ")}`] : [];
 }
 

@@ -67,7 +67,7 @@ async function runTrials(tried: Tried): Promise<LawVerdict> {
   const why = check.firstError ?? "it took too long";
   return {
     verdict: "unknown",
-    why: `Only ${check.count} trials could be made (${why}): export examples, an array of values it is made for.`,
+    why: `Only ${check.count} trials could be made (${why}): export examples, an array of typical values.`,
   };
 }
 
@@ -147,7 +147,7 @@ class Trials {
 }
 
 const noAnswer = (a: string, b: string, error: string) =>
-  new Breach("It gives no answer.", [`merge(${short(a)}, ${short(b)}): ${error}`]);
+  new Breach("It returns no result.", [`merge(${short(a)}, ${short(b)}): ${error}`]);
 
 const line = (a: string, b: string, result: string) => `merge(${short(a)}, ${short(b)}) = ${short(result)}`;
 

@@ -17,7 +17,7 @@ export interface Line {
 
 type Details = NodeEventDetails & StoreEventDetails & RaftEventDetails;
 
-const finished = { rebuild: "has been refilled", leave: "is off the ring" } as const;
+const finished = { rebuild: "has been resynced", leave: "is off the ring" } as const;
 
 const table: { readonly [Name in keyof Details]?: (detail: Details[Name], self: string) => Line | null } = {
   member: ({ about, status, previous, address }, self) => {
@@ -25,8 +25,8 @@ const table: { readonly [Name in keyof Details]?: (detail: Details[Name], self: 
     if (isOwnStart || (status === "left" && previous === null)) return null;
     const change = {
       alive: previous === null || previous === "left" ? "has joined" : "is alive again",
-      suspect: "is suspected: it does not answer",
-      dead: "is dead. Start it again, or take it out if it will not return",
+      suspect: "is suspected: it does not respond",
+      dead: "is dead. Start it again, or evict it if it will not return",
       left: "has left",
     }[status];
     const isInfo = status === "alive" || status === "left";
@@ -54,11 +54,11 @@ const table: { readonly [Name in keyof Details]?: (detail: Details[Name], self: 
   }),
   "start-decision": (detail, self) => ({ text: describeStart(detail, self) }),
   "old-data": ({ keys, became }, self) => ({
-    text: `${self} was away while deletions were forgotten. Its old keys (${keys}) were ${became}.`,
+    text: `${self} was away while tombstones were purged. Its old keys (${keys}) were ${became}.`,
   }),
   "hints-dropped": ({ target, reason }) => ({
     subject: `hints ${target}`,
-    text: `Hints for ${target} were dropped, because ${reason === "left" ? "it has left" : "they expired"}. Those writes have one copy fewer until anti-entropy repairs them.`,
+    text: `Hints for ${target} were dropped, because ${reason === "left" ? "it has left" : "they expired"}. Those writes have one replica fewer until anti-entropy repairs them.`,
   }),
   "raft-role": ({ group, leader, term }) => ({
     subject: `group ${group}`,

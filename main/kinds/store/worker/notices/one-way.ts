@@ -78,7 +78,7 @@ export class OneWay {
     if (first === null || first.isReported || now - first.since < patienceMs) return;
     first.isReported = true;
     this.#notice(
-      `The node at ${first.address} answers, but no message arrives at ${this.#address}, which ${this.#node} advertises. Check --advertise, and the firewall. ${lateName}`,
+      `The node at ${first.address} responds, but no message arrives at ${this.#address}, which ${this.#node} advertises. Check --advertise, and the firewall. ${lateName}`,
     );
   }
 }

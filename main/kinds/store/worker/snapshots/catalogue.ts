@@ -59,7 +59,7 @@ export class Catalogue {
       );
     throw new HttpError(
       "not_found",
-      `No node in reach has a cluster snapshot "${name}": list the snapshots to see their ids.`,
+      `No reachable node has a cluster snapshot "${name}": list the snapshots to see their ids.`,
     );
   }
 
@@ -116,7 +116,7 @@ export class Catalogue {
 
   #missing(id: string, { node }: Part): SnapshotError {
     const why = this.unreachable.includes(node)
-      ? `${node} does not answer. Bring it back, or use a collected copy.`
+      ? `${node} does not respond. Bring it back, or use a collected copy.`
       : "no node has its file. Use a collected copy or another snapshot.";
     return new SnapshotError("missing", `The part of ${node} in snapshot ${id} is missing: ${why}`);
   }

@@ -97,7 +97,9 @@ export class Keeper {
     const { replica, node } = this.#subject;
     const cut = replica.takeCut(epochOfSnapshot(id));
     if (cut === null)
-      throw new Error(`${node} has lost its cut, by a restart or because another snapshot began.`);
+      throw new Error(
+        `${node} has lost its part of the snapshot, because it restarted or another snapshot began.`,
+      );
     this.#latest = { id, stored: this.#write(id, cut).finally(() => cut.close()) };
     return this.#latest.stored;
   }

@@ -148,7 +148,7 @@ export class Restore {
     const unsure = [...unreachable, ...answers.keys().filter((node) => answers.get(node) !== true)];
     if (unsure.length === 0) return raises;
     if (wanted.strongKeys.size === 0) return [];
-    const message = `The versions of strong keys must be raised above those of the snapshot, and every node must be able to do that. There is no confirmation from ${listed(unsure)}: start, upgrade or take out each of these nodes.`;
+    const message = `The versions of strong keys must be raised above those of the snapshot, and every node must be able to do that. There is no confirmation from ${listed(unsure)}: start, upgrade or evict each of these nodes.`;
     throw new HttpError("refused", message);
   }
 
@@ -223,7 +223,7 @@ export class Restore {
       case "verifying":
         return `Verifying snapshot ${this.#id}…`;
       case "comparing":
-        return "Saving the present data and comparing it…";
+        return "Saving the current data and comparing it…";
       case "writing":
         return `Writing ${this.#written} of ${this.#changes()}…`;
       case "failed":

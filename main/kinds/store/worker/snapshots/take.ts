@@ -62,10 +62,10 @@ async function storeParts({ subject, messenger }: SnapshotNode, id: string, note
   if (uncovered !== null) {
     const reasons = uncovered.map((node) => {
       const result = results[nodes.indexOf(node)];
-      return typeof result === "string" ? result : `${node} is still being refilled.`;
+      return typeof result === "string" ? result : `${node} is still resyncing.`;
     });
     throw notTaken(
-      `Some keys have too few copies without ${listed(uncovered)}. ${reasons.join(" ")} Try again when more nodes serve.`,
+      `Some keys have too few replicas without ${listed(uncovered)}. ${reasons.join(" ")} Try again when more nodes serve.`,
     );
   }
   return sealed({

@@ -98,7 +98,7 @@ it("drops nothing that a node of 0.6.0 owns, until the cluster is upgraded node 
     nodes[index] = await cluster.restart(node, { flags });
     expect((await clusterCommand(nodes[0]!, "status", "--wait=1m")).code).toBe(0);
     const { code, stdout } = await clusterCommand(nodes[0]!, "cleanup");
-    expect([code, stdout.includes("node-3 is of an earlier version")], stdout).toEqual(
+    expect([code, stdout.includes("node-3 runs an earlier version")], stdout).toEqual(
       index < 2 ? [1, true] : [0, false],
     );
   }

@@ -52,7 +52,7 @@ it("does not count a node in its shutdown delay, nor one that has crashed there"
   await two.signal("SIGKILL");
   expect(await one.request("POST", path)).toMatchObject({
     status: 409,
-    body: { error: { message: expect.stringContaining("node-2 does not answer.") } },
+    body: { error: { message: expect.stringContaining("node-2 does not respond.") } },
   });
   expect((await one.request("GET", "/readyz")).body["reasons"] ?? []).not.toContain(
     "This node is being decommissioned.",

@@ -35,7 +35,7 @@ it("lists the members, and refuses what would be a mistake", async () => {
   ]);
   expect(status.code).toBe(0);
   expect(status.stdout).toMatch(/node-3 +127\S+ +alive +serving +yes +0 %\nThe cluster is healthy\.\n$/);
-  expect(nobody).toMatchObject({ code: 2, stderr: expect.stringMatching(/^No node answers at/) });
+  expect(nobody).toMatchObject({ code: 2, stderr: expect.stringMatching(/^No node responds at/) });
   expect(alive).toMatchObject({ code: 1, stderr: expect.stringMatching(/^node-2 is alive, not dead/) });
   expect(other).toMatchObject({ code: 1, stderr: expect.stringContaining("is node-1, not node-3") });
 });
@@ -50,7 +50,7 @@ it("names the silent owner without which a join cannot be given up", async () =>
   await eventually("the blocked join", async () => "blocked_joins" in (await topology()));
   expect(await lightcone(one, "status")).toMatchObject({
     code: 1,
-    stdout: expect.stringContaining("The join of node-4 cannot be given up without node-3"),
+    stdout: expect.stringContaining("The join of node-4 cannot be abandoned without node-3"),
   });
 });
 

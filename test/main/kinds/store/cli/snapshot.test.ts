@@ -101,14 +101,14 @@ describe("lightcone snapshot", () => {
     const taken = lightcone("snapshot", path, "--out", out);
     expect(taken).toMatchObject({ status: 0, stderr: "" });
     expect(taken.stdout).toMatch(
-      /^Read 3 rows of the snapshot at 150 and replayed 150 transactions from the log\.\nSnapshot of node-1: 14 rows as after transaction 300, .*, snapshots\/000000000300\.snapshot\.\nWritten to .*\.snapshot, .*\.\n$/,
+      /^Read 3 rows of the snapshot at 150 and replayed 150 transactions from the log\.\nSnapshot of node-1: 14 rows as of transaction 300, .*, snapshots\/000000000300\.snapshot\.\nWritten to .*\.snapshot, .*\.\n$/,
     );
     expect(digestOfFile(out)).toBe(before.digest);
 
     const restored = lightcone("restore", out, back);
     expect(restored).toMatchObject({ status: 0, stderr: "" });
     expect(restored.stdout).toMatch(
-      /belongs to node-1 of cluster "lightcone": 14 rows as after transaction 300 of node-1/,
+      /belongs to node-1 of cluster "lightcone": 14 rows as of transaction 300 of node-1/,
     );
     const after = started(back);
     expect(after.mark).toEqual({ cause: "restore", lastPurge: 0 });
@@ -121,7 +121,7 @@ describe("lightcone snapshot", () => {
     lightcone("snapshot", path);
     const { status, stdout } = lightcone("snapshot", path);
     expect(status).toBe(0);
-    expect(stdout).toMatch(/The newest snapshot is of the end of the log already/);
+    expect(stdout).toMatch(/The newest snapshot already covers the whole log/);
   });
 
   it("takes a log in a database as well", () => {
@@ -240,7 +240,7 @@ describe("lightcone restore", () => {
     const before = hashOf(path);
     const held = { node: asNodeId("node-2"), cluster: "lightcone" };
     expect(() => restore(restoring(file, path, { force: true }), held)).toThrow(
-      /is a snapshot of node-1, and .* belongs to node-2: say --node-id=node-2/,
+      /is a snapshot of node-1, and .* belongs to node-2: use --node-id=node-2/,
     );
     expect(() =>
       restore(restoring(file, path, { force: true }), { node: owner.node, cluster: "other" }),

@@ -107,10 +107,10 @@ describe("merkle.differ", () => {
     await expect(differ("node-1", "node-1")).rejects.toMatchObject({ code: "bad_input" });
     await expect(differ("node-1", "node-9")).rejects.toMatchObject({ code: "unknown_node" });
     await running.call("partition.make", { kind: "isolate", node: "node-3" });
-    await expect(differ("node-1", "node-3")).rejects.toThrow("The network is cut between node-1 and node-3");
+    await expect(differ("node-1", "node-3")).rejects.toThrow("The link between node-1 and node-3 is blocked");
     await running.call("node.kill", { node: "node-3" });
     await expect(differ("node-1", "node-3")).rejects.toThrow("node-3 is killed: restart it");
-    await expect(differ("node-1", "node-2")).rejects.toThrow("restart or heal");
+    await expect(differ("node-1", "node-2")).rejects.toThrow("restart those owners, heal the network");
     await begin({ nodes: 2, n: 1, r: 1, w: 1 });
     await expect(differ("node-1", "node-2")).rejects.toThrow("With N = 1 each key has one replica");
   });

@@ -64,7 +64,7 @@ describe("what the query asks for", () => {
     ["?n=all", 400, "bad_quorum", /n must be a whole number from 1 to 999, not "all"/],
     ["?n=7", 400, "bad_quorum", /n = 7 replicas need 7 nodes, but this node knows 3/],
     ["?ack=later", 400, "bad_input", /ack must be sync or async, not "later"/],
-    ["?ack=async&w=2", 400, "bad_input", /ack and w say the same/],
+    ["?ack=async&w=2", 400, "bad_input", /ack and w set the same option/],
     ["?r=1&r=2", 400, "bad_input", /r is given twice/],
     ["?sloppy=yes", 400, "bad_input", /sloppy must be true or false/],
     ["?consistency=linear", 400, "bad_input", /consistency must be eventual or causal or strong/],
@@ -143,7 +143,7 @@ describe("a context", () => {
       [400, "bad_context"],
     ]);
     expect(errorOf(answers[0]!).message).toMatch(/cluster "other", and this is "lightcone"; read the key/);
-    expect(errorOf(answers[1]!).message).toMatch(/not as this cluster issued it/);
+    expect(errorOf(answers[1]!).message).toMatch(/not valid for this cluster/);
     expect((await get(one, "foreign")).status).toBe(404);
   });
 

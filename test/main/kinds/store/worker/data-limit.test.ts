@@ -25,7 +25,7 @@ function filledBy(op: "put" | "delete", absent?: string): DataLimit {
 it("a node without a live key is not told to delete data", () => {
   const { contents, advice } = filledBy("delete").check()!;
   expect(contents).toBe("It holds 12 kB of tombstones, and its limit is 10 kB.");
-  expect(advice).toMatch(/^Tombstones go after 24 h .* tombstoneLifetime/);
+  expect(advice).toMatch(/^Tombstones are purged after 24 h .* tombstoneLifetime/);
   expect(advice).not.toContain("Delete");
 });
 

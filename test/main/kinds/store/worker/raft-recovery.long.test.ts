@@ -17,7 +17,7 @@ it("says what it would do, does that when it is told to, and gives no version tw
   await Promise.all([first.signal("SIGKILL"), second.signal("SIGKILL")]);
   let last = await cluster.restart(third, { flags });
 
-  const plan = expect.stringMatching(/copy of node-3 .* no answer from node-1 and node-2/);
+  const plan = expect.stringMatching(/replica on node-3 .* no response from node-1 and node-2/);
   expect(await recover(last, {})).toMatchObject({ status: 400, body: { error: { message: plan } } });
   expect((await last.get("k")).status).toBe(503);
   expect(await recover(last, { accept_data_loss: true })).toMatchObject({

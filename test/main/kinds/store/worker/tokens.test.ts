@@ -65,7 +65,7 @@ describe("what a client carries", () => {
       new Tokens("other", "a secret"),
       /^bad_context: .* cluster "other", and this is "lab"/,
     ],
-    ["a namesake's", new Tokens("lab", "another secret"), /^bad_context: .* not as this cluster issued it/],
+    ["a namesake's", new Tokens("lab", "another secret"), /^bad_context: .* not valid for this cluster/],
   ])("%s is refused by name", (_, others, sentence) => {
     expect(refusal(() => tokens.readContext(others.ofContext({ "node-1": 1 })))).toMatch(sentence);
     expect(refusal(() => tokens.readSession(others.ofSession({ k: { "node-1": 1 } })))).toMatch(sentence);
@@ -94,9 +94,7 @@ describe("what a client carries", () => {
   it("without its seal is refused as cut off", () => {
     const [content] = tokens.ofContext({ "node-1": 1 }).split(".");
     for (const text of [content!, `${content!}.`]) {
-      expect(refusal(() => tokens.readContext(text))).toMatch(
-        /^bad_context: .* not as this cluster issued it/,
-      );
+      expect(refusal(() => tokens.readContext(text))).toMatch(/^bad_context: .* not valid for this cluster/);
     }
   });
 

@@ -111,7 +111,7 @@ describe("the laws of merging", () => {
   ])("cannot be told of one that %s: it is refused", async (_, text, words) => {
     const verdict = await verdictOf(text);
     if (verdict.verdict !== "broken") throw new Error(JSON.stringify(verdict));
-    expect(verdict.law).toBe("It gives no answer.");
+    expect(verdict.law).toBe("It returns no result.");
     expect(verdict.lines.join("\n")).toContain(words);
   });
 

@@ -121,7 +121,7 @@ describe("a node", () => {
     [
       "throws",
       `export const examples = ["a"]; export const merge = () => { throw new Error("no"); };`,
-      "It gives no answer.",
+      "It returns no result.",
     ],
     ["loops", `export const examples = ["a"]; export const merge = () => { for (;;); };`, "within 100 ms"],
     ["is no semilattice", `export const merge = (a, b) => (a < b ? a + b : b + a);`, "It is not idempotent."],

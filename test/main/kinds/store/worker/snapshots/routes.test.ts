@@ -278,7 +278,7 @@ describe("with a dead node", () => {
   it("a snapshot is taken and restored without it, and the node stores no late part", async () => {
     isSpent = true;
     await nodes[2].signal("SIGKILL");
-    expect(errorOf(await ask("POST", "/restore?id=1"))).toContain("is missing: node-3 does not answer");
+    expect(errorOf(await ask("POST", "/restore?id=1"))).toContain("is missing: node-3 does not respond");
     const taken = await take();
     expect(taken).toMatchObject({ nodes: ["node-1", "node-2"], absent: ["node-3"] });
     await nodes[0].put("plain", "3");
