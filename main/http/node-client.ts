@@ -128,7 +128,7 @@ export class NodeClient {
       opened.reject(error);
       socket.terminate();
     };
-    const message = `The node at ${this.url} did not answer within ${answerMs / 1_000} s.`;
+    const message = `The node at ${this.url} did not respond within ${answerMs / 1_000} s.`;
     const timer = setTimeout(() => fail(new CallError("timed_out", message)), answerMs);
     socket.on("error", (error) => opened.reject(this.#unreached(error)));
     socket.on("unexpected-response", (_, response) => {
@@ -178,7 +178,7 @@ export class NodeClient {
     });
     let isSent = false;
     const cancel = after(timeoutMs, () => {
-      const message = `The node at ${this.url} did not answer within ${timeoutMs / 1_000} s.`;
+      const message = `The node at ${this.url} did not respond within ${timeoutMs / 1_000} s.`;
       failed(new CallError("timed_out", message, !isSent || method === "GET"));
       request.destroy();
     });
@@ -199,7 +199,7 @@ export class NodeClient {
   }
 
   #broken(method: string): CallError {
-    const message = `The connection to ${this.url} broke before the node answered.`;
+    const message = `The connection to ${this.url} broke before the node responded.`;
     return new CallError("broken", message, method === "GET");
   }
 
@@ -210,7 +210,7 @@ export class NodeClient {
       const advice = `start it with --tls-cert and --tls-key, or call http://${this.address} without --tls-ca`;
       return new CallError("tls", `The node at ${this.address} does not use TLS: ${advice}.`);
     }
-    const message = `No node answers at ${this.url}: check that it runs, or ask another node.`;
+    const message = `No node responds at ${this.url}: check that it is running, or use another node.`;
     // This is how macOS refuses a program that lacks the permission.
     const mayBeDenied = process.platform === "darwin" && error.code === "EHOSTUNREACH";
     return new CallError("unreachable", mayBeDenied ? `${message} ${localNetworkAdvice}` : message);

@@ -60,7 +60,7 @@ const textForms: readonly (readonly [RegExp, Form])[] = [
   ],
   [
     /-----BEGIN (?:NEW )?CERTIFICATE REQUEST-/,
-    { is: "is only a request for a certificate", advice: { certificate: "have your CA sign it" } },
+    { is: "is only a certificate signing request", advice: { certificate: "have your CA sign it" } },
   ],
   [
     /-----BEGIN OPENSSH PRIVATE KEY-/,

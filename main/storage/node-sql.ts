@@ -141,7 +141,7 @@ export class NodeSql {
         if (until !== undefined) continue;
         until = performance.now() + this.#lockWaitMs;
         this.#report(
-          `Another program holds a write lock on ${this.database.name}. The node answers nothing until that transaction ends, and waits up to ${this.#lockWaitMs / 1_000} s for it.`,
+          `Another program holds a write lock on ${this.database.name}. The node does not respond until that transaction ends, and waits up to ${this.#lockWaitMs / 1_000} s for it.`,
         );
       }
     }

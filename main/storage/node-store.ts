@@ -568,7 +568,7 @@ export class NodeStore {
         "closed",
         this.#state === "failed"
           ? "The node's store is closed because a commit failed; restart the node."
-          : "The node's store was closed before.",
+          : "The node's store is already closed.",
       );
     }
     try {

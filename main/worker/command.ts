@@ -20,8 +20,8 @@ const usualDelay = (onTerminate: "stay" | "leave"): string => `${shutdownDelayOf
 
 export function nodeCommand(): Command {
   const command = new Command("node")
-    .requiredOption("--node-id <id>", "who this node is, e.g. node-1")
-    .requiredOption("--data-dir <dir>", "where it keeps its data; one directory per node")
+    .requiredOption("--node-id <id>", "id of this node, e.g. node-1")
+    .requiredOption("--data-dir <dir>", "data directory; each node needs its own")
     .option(
       "--kind <kind>",
       "what the node runs: store, register, a shipped algorithm such as paxos, or an algorithm's file",
@@ -56,7 +56,7 @@ export function nodeCommand(): Command {
     )
     .option(
       "--recovery <mode>",
-      "what a start does about damage: rebuild (from the other nodes), strict (refuse), truncate or salvage",
+      "how to recover from a damaged log: rebuild (from the other nodes), strict (refuse), truncate or salvage",
       storageDefaults.recovery,
     )
     .option(
@@ -67,25 +67,25 @@ export function nodeCommand(): Command {
     )
     .option("--cluster <name>", "name of the cluster; nodes of other clusters are refused", "lightcone")
     .option("--secret-file <path>", "file with the cluster's secret (else LIGHTCONE_SECRET)")
-    .option("--tokens-file <path>", "file with the access tokens of clients, one a line: NAME RIGHTS TOKEN")
+    .option("--tokens-file <path>", "file with the access tokens of clients, one per line: NAME RIGHTS TOKEN")
     .option("--tls-cert <file>", "certificate in PEM; the port then speaks only TLS, to clients and peers")
     .option("--tls-key <file>", "private key of that certificate, in PEM")
     .option("--tls-ca <file>", "CAs that sign the certificates of nodes (default: the public CAs)")
-    .option("--http-public", "answer HTTP requests from other machines too", false)
+    .option("--http-public", "accept HTTP requests from other machines too", false)
     .option(
       "--on-terminate <mode>",
-      "what SIGTERM and Ctrl+C do: leave (hand the keys over first) or stay (keep the place on the ring, for a restart)",
+      "what SIGTERM and Ctrl+C do: leave (hand the keys over first) or stay (remain on the ring, for a restart)",
       "leave",
     )
     .option(
       "--shutdown-delay <duration>",
-      `how long it still serves while /readyz says 503, before it stops or leaves (default: ${usualDelay("stay")} with stay, else ${usualDelay("leave")})`,
+      `how long the node keeps serving while /readyz returns 503, before it stops or leaves (default: ${usualDelay("stay")} with stay, else ${usualDelay("leave")})`,
     )
-    .option("--log-format <format>", "how it prints: text, or json with one object a line", "text")
-    .option("--allow-faults", "let a lab that joins cut links, pause the node and slow it down", false)
+    .option("--log-format <format>", "log format: text, or json with one object per line", "text")
+    .option("--allow-faults", "let a lab that joins block links, pause the node and slow it down", false)
     .option("--no-trace", "keep and stream no events; no lab can join")
     .addOption(new Option("--lose-clock", "delete the clock in a plug-in, for the lab's faults").hideHelp())
-    .addOption(new Option("--control-fd <fd>", "file descriptor of the lab's line").hideHelp());
+    .addOption(new Option("--control-fd <fd>", "file descriptor of the connection to the lab").hideHelp());
   addFlagsOfKinds(command);
   const variables = new Variables(command, process.env);
   return command
@@ -93,17 +93,16 @@ export function nodeCommand(): Command {
     .addHelpText(
       "after",
       `
-Each flag can be set by the environment variable in its brackets; a typed flag wins. A switch takes true or false, and a
-flag that may be repeated takes one value a line.
+Each flag can be set by the environment variable in its brackets; the command line takes precedence. A switch takes
+true or false, and a flag that may be repeated takes one value per line.
 
 Without a secret, a well-known default is used: it protects nothing, and works on this machine only.
-A node that listens elsewhere needs its own.
+A node that listens on another address needs its own secret.
 
-What the node knows is its log: everything it acknowledged is there, whichever kind it is, and a start reads it again.
-A log in memory keeps nothing: after a restart the other nodes bring the data back. A data directory may change its
-kinds of log and snapshots between two starts; what it holds moves over. Faults of the disk are: fail (the nth write,
-sync or rename, once or always from then on), full, slow, power-cut (all that was not flushed is lost, and the
-process ends).`,
+Every write that the node acknowledges is in its transaction log, which is replayed at startup. A log in memory is not
+durable: after a restart, the node resyncs from the other nodes. You can change the kind of log or snapshots between
+two starts, and the data is migrated. The disk faults are: fail (the nth write, sync or rename, once or always from
+then on), full, slow, and power-cut (unflushed data is lost, and the process ends).`,
     )
     .action(async () => {
       // The node has ended, so nothing that still holds the event loop may keep the process alive.

@@ -48,7 +48,7 @@ export type Answer<Result> = (outcome: Result, request: RequestId) => void;
 /** The answer when a call cannot be made durable: after a restart its effect may be there or not. */
 export const notDurable = {
   code: "not_durable",
-  message: "The node could not make the call durable and ends; ask again once it is back.",
+  message: "The node could not make the call durable and is shutting down; try again once it is back.",
   definite: false,
 } as const;
 

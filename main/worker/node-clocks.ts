@@ -131,7 +131,7 @@ async function plugInClockAtStart(
   }
   const what =
     own.problem ??
-    `${saveLine}: the clock store has forgotten: load returned ${JSON.stringify(own.clock)}, although ${JSON.stringify(copy.clock)} was saved.`;
+    `${saveLine}: the clock store has lost data: load returned ${JSON.stringify(own.clock)}, although ${JSON.stringify(copy.clock)} was saved.`;
   const warning = `${what} ${node} goes on with its own copy of the clock, so nothing is lost. Test the store with "lightcone check-store".`;
   return {
     clock,

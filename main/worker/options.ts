@@ -152,11 +152,11 @@ const bytes = (flag: string, parse: (written: string) => number | null, wanted: 
     return found;
   });
 
-const noDataDir = "Say where the node keeps its data: --data-dir=./data/node-1.";
+const noDataDir = "The node needs a data directory: --data-dir=./data/node-1.";
 
 export const nodeOptions = z
   .object({
-    nodeId: z.string({ error: "Say who this node is: --node-id=node-1." }).refine(isNodeId, {
+    nodeId: z.string({ error: "The node needs an id: --node-id=node-1." }).refine(isNodeId, {
       error: "--node-id must be 1 to 63 letters, digits, dots, dashes or underscores.",
     }),
     host: text("--host", 253)
@@ -215,7 +215,9 @@ export const nodeOptions = z
       );
     }
     if ((host === "0.0.0.0" || host === "::") && advertise === undefined) {
-      refuse(`Say how other nodes reach this one: --advertise=${hostname()}:${options.port}.`);
+      refuse(
+        `Give the address at which other nodes reach this node: --advertise=${hostname()}:${options.port}.`,
+      );
     }
   });
 

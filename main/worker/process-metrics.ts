@@ -45,7 +45,7 @@ export function metricsRoute(metrics: () => readonly Metric[]): Routes {
 }
 
 export const readyMetric = (isReady: boolean): Metric =>
-  gauge("lightcone_ready", "1 while /readyz answers 200, else 0.", Number(isReady));
+  gauge("lightcone_ready", "1 while /readyz returns 200, else 0.", Number(isReady));
 
 export const flushMetric = ({ host }: Pick<NodeParts, "host">): Metric =>
   histogram(
@@ -60,11 +60,11 @@ function processMetrics(): Metric[] {
   return [
     histogram(
       "lightcone_event_loop_delay_seconds",
-      "Time by which the event loop was late, sampled ten times a second.",
+      "Event loop lag, sampled ten times a second.",
       eventLoopDelay.samples({}),
     ),
     gauge("process_resident_memory_bytes", "Resident memory of the process.", rss),
-    counter("process_cpu_seconds_total", "Processor time in user and system mode.", (user + system) / 1e6),
+    counter("process_cpu_seconds_total", "CPU time in user and system mode.", (user + system) / 1e6),
     gauge("process_start_time_seconds", "Start of the process, since 1970.", performance.timeOrigin / 1_000),
     gauge("nodejs_heap_size_used_bytes", "Used part of the heap, garbage included.", heapUsed),
     gauge("nodejs_heap_size_total_bytes", "Memory that the heap has taken.", heapTotal),

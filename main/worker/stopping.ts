@@ -55,7 +55,7 @@ export async function drainAndLeave(running: RunningNode, options: NodeOptions):
 /** Finishes what the node does for clients and for other nodes, and tells these that it is gone. */
 export async function stopAndStay(running: RunningNode, options: NodeOptions): Promise<void> {
   const { node, extension, server, peers, drain } = running;
-  tellNotice(`${node} is stopping, and stays a member. Keep its data folder.`, {
+  tellNotice(`${node} is stopping, and stays a member. Keep its data directory.`, {
     level: "info",
     event: "stopping",
   });

@@ -82,4 +82,4 @@ export function assertNode(node: NodeId): void {
 }
 
 export const closedError = () =>
-  new VectorClockStoreError("closed", "The vector-clock store was closed before; open it again to use it.");
+  new VectorClockStoreError("closed", "The vector-clock store is already closed; open it again to use it.");

@@ -22,7 +22,7 @@ export class LogStatus {
       "closed",
       this.#state === "failed"
         ? `${this.#name} is closed because a write or flush failed; restart the node.`
-        : `${this.#name} was closed before.`,
+        : `${this.#name} is already closed.`,
     );
   }
 

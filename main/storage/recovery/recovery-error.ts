@@ -4,12 +4,12 @@ import type { DamagedSnapshot } from "../snapshots/snapshot-store.ts";
 import { describeDamage } from "./describe.ts";
 
 const keep =
-  "--recovery=truncate to keep everything before the damage, or --recovery=salvage to keep everything that is sound.";
+  "--recovery=truncate to keep everything before the damage, or --recovery=salvage to keep everything that is intact.";
 
 const reasons = {
-  strict: `--recovery=strict refuses to go on. Start it with --recovery=rebuild when other nodes have the data, ${keep}`,
+  strict: `--recovery=strict refuses to continue. Start it with --recovery=rebuild when other nodes have the data, ${keep}`,
   rebuild: `no other node is known that has the data. Start it with --seed-node when there is one, ${keep}`,
-  noRefill: `nodes of this kind cannot be refilled by the others. Start it with ${keep}`,
+  noRefill: `nodes of this kind cannot resync from other nodes. Start it with ${keep}`,
 };
 
 /** Modules with rows that no other node has. */
@@ -32,7 +32,7 @@ export class RecoveryError extends Error {
       [
         `${what} is damaged, and ${reason}`,
         ...found,
-        'Nothing was changed; "lightcone validate <data-dir>" shows it, the recovery guide explains it.',
+        'Nothing was changed; "lightcone validate <data-dir>" shows the damage, and the recovery guide explains the options.',
       ].join(" "),
     );
     this.name = "RecoveryError";
@@ -42,5 +42,5 @@ export class RecoveryError extends Error {
 
 function ownRows({ modules }: OwnRows): string {
   const of = modules.length === 1 ? `of module ${modules[0]}` : `of modules ${modules.join(", ")}`;
-  return `rows ${of} are on no other node: --recovery=rebuild would lose them. Start it with --recovery=truncate to keep them as they were before the damage, or --recovery=salvage to keep all of them that are sound.`;
+  return `rows ${of} are on no other node: --recovery=rebuild would lose them. Start it with --recovery=truncate to keep them as they were before the damage, or --recovery=salvage to keep all of them that are intact.`;
 }

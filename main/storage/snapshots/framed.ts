@@ -224,7 +224,7 @@ export function cannot(sentence: string, error: unknown): Error {
 }
 
 export const missing = (what: string) =>
-  new SnapshotError("missing", `There is no snapshot ${what}; list those there are.`);
+  new SnapshotError("missing", `There is no snapshot ${what}; list the snapshots to see which exist.`);
 
 export function attempt<Result>(sentence: string, action: () => Result): Result {
   try {

@@ -54,7 +54,7 @@ export const refusal = {
     reason: "address",
     code: "forbidden",
     message:
-      "This node answers HTTP from its own machine only; start it with --tokens-file or --http-public to open it.",
+      "This node accepts HTTP requests from its own machine only; start it with --tokens-file or --http-public to open it.",
     why: "it comes from another machine, and this node has no access tokens",
   }),
   host: (host: string): Refusal => ({

@@ -61,7 +61,7 @@ function ask(
   timeoutMs: TimeMs,
 ): Promise<{ result: unknown; request_id: RequestId }> {
   return new Promise((resolve, reject) => {
-    const late = `The node did not answer within ${timeoutMs} ms; the request may still take effect.`;
+    const late = `The node did not respond within ${timeoutMs} ms; the request may still take effect.`;
     const cancel = nodeTime.after(timeoutMs, () =>
       reject(new HttpError("timed_out", late, [], "timed_out", false, { shortfall: { kind: "node", node } })),
     );

@@ -28,7 +28,7 @@ export const announcedBytes = ({ headers }: IncomingMessage) => Number(headers["
 function textOf(request: RequestHead, bytes: Buffer): string {
   const { charset, mark } = charsetOf(request);
   if (charset !== null && !isAscii(bytes)) {
-    throw new HttpError("unsupported_encoding", `The body is said to be in ${charset}: send it in UTF-8.`);
+    throw new HttpError("unsupported_encoding", `The body is declared as ${charset}: send it in UTF-8.`);
   }
   try {
     return decodeText(
@@ -128,7 +128,7 @@ function isGzip(request: IncomingMessage): boolean {
   discard(request);
   throw new HttpError(
     "unsupported_encoding",
-    `The body is packed as ${coding}: send it as it is, or with Content-Encoding: gzip.`,
+    `The body is encoded as ${coding}: send it uncompressed, or with Content-Encoding: gzip.`,
     ["Accept-Encoding", "gzip, identity"],
   );
 }
@@ -140,7 +140,7 @@ function unpack(bytes: Buffer, bytesMax: number): Buffer {
     if ((error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE") throw overLimit(bytesMax);
     throw new HttpError(
       "bad_input",
-      "The body is said to be packed with gzip and cannot be unpacked: it is cut short, damaged, or not packed.",
+      "The body is declared as gzip, but cannot be decompressed: it is truncated, damaged, or not compressed.",
     );
   }
 }

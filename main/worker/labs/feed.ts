@@ -27,9 +27,12 @@ export class LabFeed {
     this.#running = running;
     if (!options.allowFaults) return;
     const who = options.tokensFile === undefined ? "every client" : "a client with the right operate";
-    notice(`This node allows faults (--allow-faults): ${who} can cut its links, pause it and slow it down.`, {
-      event: "faults-allowed",
-    });
+    notice(
+      `This node allows faults (--allow-faults): ${who} can block its links, pause it and slow it down.`,
+      {
+        event: "faults-allowed",
+      },
+    );
   }
 
   /** Whether the node must create its events just now. */

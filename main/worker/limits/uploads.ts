@@ -29,7 +29,7 @@ class Uploads {
     const counted = this.#counted.get(request);
     if (counted === undefined || bytes <= Math.max(counted, smallBytesMax)) return null;
     if (this.bytes + bytes - counted > this.bytesMax) {
-      const message = `The node is receiving other large requests, which may have ${sizeText(this.bytesMax)} together; try again in a moment.`;
+      const message = `The node is receiving other large requests, which are limited to ${sizeText(this.bytesMax)} in total; try again in a moment.`;
       return new HttpError("busy", message, ["Retry-After", "1"]);
     }
     this.bytes += bytes - counted;

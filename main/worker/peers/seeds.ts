@@ -42,14 +42,14 @@ export class Seeds {
     if (wasRefused || silence.isReported || now - silence.since < patienceMs) return;
     silence.isReported = true;
     this.#notice(
-      `No node answers at ${address} (${why}): ${this.#node} keeps trying. Check the address, and that a node runs there.`,
+      `No node responds at ${address} (${why}): ${this.#node} keeps trying. Check the address, and that a node runs there.`,
     );
   }
 
   answered(address: string): void {
     if (!this.#addresses.has(address)) return;
     if (this.#addresses.get(address)?.isReported)
-      this.#notice(`A node answers at ${address} now.`, { level: "info" });
+      this.#notice(`A node responds at ${address} now.`, { level: "info" });
     this.#addresses.set(address, null);
   }
 
@@ -60,6 +60,6 @@ export class Seeds {
     const refusing = silent.filter((address) => this.#addresses.get(address)!.wasRefused);
     return refusing.length > 0
       ? ` ${this.#node} is to join through ${refusing.join(" and ")}, but the connection is refused: its log says why.`
-      : ` ${this.#node} is to join through ${silent.join(" and ")}, where no node answers: check the address.`;
+      : ` ${this.#node} is to join through ${silent.join(" and ")}, where no node responds: check the address.`;
   }
 }

@@ -44,7 +44,7 @@ export function readTlsFiles(paths: TlsPaths): TlsFiles {
     throw new TextError(
       chain.some((other) => other.checkPrivateKey(key))
         ? `--tls-cert ${paths.cert} is in the wrong order: put the node's certificate first, and its CAs after it.`
-        : `--tls-key ${paths.key} does not fit --tls-cert ${paths.cert}: give the key with which this certificate was made.`,
+        : `--tls-key ${paths.key} does not match --tls-cert ${paths.cert}: give the key with which this certificate was made.`,
     );
   }
   const options = {

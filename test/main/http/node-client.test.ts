@@ -58,7 +58,7 @@ it.each([
     return this;
   });
   const said = await new NodeClient("127.0.0.1:8081", {}).request({ path: "/" }).catch(String);
-  expect(said).toContain("No node answers");
+  expect(said).toContain("No node responds");
   expect((said as string).includes("Local Network")).toBe(isNamed);
 });
 

@@ -167,7 +167,7 @@ describe.each(Object.entries(places))("damage to %s", (_, damage) => {
 
   it("is refused by strict, with nothing changed", () => {
     expect(refusal({ recovery: "strict", ...withSeed })).toMatch(
-      /^node\.db is damaged, and --recovery=strict refuses to go on\..*--recovery=salvage.*Nothing was changed/s,
+      /^node\.db is damaged, and --recovery=strict refuses to continue\..*--recovery=salvage.*Nothing was changed/s,
     );
   });
 

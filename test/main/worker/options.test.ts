@@ -27,7 +27,7 @@ it.each([
   ],
   [
     '{"hints": false, "tombstoneLifetime": 4000}',
-    /must be longer than twice the request time-out \(2000 ms\)/,
+    /must be longer than twice the request timeout \(2000 ms\)/,
   ],
 ])("refuses %s, which would let a deleted value return", (replication, sentence) => {
   expect(() => parseStoreOptions({ ...least, replication })).toThrow(sentence);

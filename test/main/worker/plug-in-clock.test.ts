@@ -35,7 +35,7 @@ it("keeps counting from one store to the next, and says when a store forgets", a
   const forgetful = storeWith(cluster.root, "forgetful.js", "save() {},");
   expect(await next(using(forgetful))).not.toContain("forgotten");
   expect(await next(using(forgetful))).toContain(
-    "forgetful.js:3: the clock store has forgotten: load returned",
+    "forgetful.js:3: the clock store has lost data: load returned",
   );
   rmSync(forgetful);
   await next(using("sqlite", "--clock-wrappers=logging,batching"));

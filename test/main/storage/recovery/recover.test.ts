@@ -242,7 +242,7 @@ describe("a node to be rebuilt", () => {
   it("is refused when nodes of its kind cannot refill each other", () => {
     const disk = written(12);
     flipInTransaction(disk, 6);
-    expect(() => start(disk, "rebuild", { refill: undefined })).toThrow("cannot be refilled by the others");
+    expect(() => start(disk, "rebuild", { refill: undefined })).toThrow("cannot resync from other nodes");
     expect(start(disk, "truncate", { refill: undefined }).tables.row("node", "self", "incarnation")).toBe(2);
   });
 });

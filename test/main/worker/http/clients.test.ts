@@ -200,8 +200,8 @@ describe("a body", () => {
     ],
     ["in UTF-16 without its mark", utf16.subarray(0, 20), {}, 400, /UTF-16 without a byte order mark/],
     ["packed and not said so", gzipSync(text), {}, 400, /packed with gzip/],
-    ["said to be packed", Buffer.from(text), { "Content-Encoding": "gzip" }, 400, /cannot be unpacked/],
-    ["packed as br", Buffer.from(text), { "Content-Encoding": "br" }, 415, /packed as br/],
+    ["said to be packed", Buffer.from(text), { "Content-Encoding": "gzip" }, 400, /cannot be decompressed/],
+    ["encoded as br", Buffer.from(text), { "Content-Encoding": "br" }, 415, /encoded as br/],
     [
       "that unpacks to more than a body may have",
       gzipSync(Buffer.alloc(32 * 1024 * 1024)),

@@ -46,7 +46,7 @@ it("a wrong --advertise is reported by the node and by its seed, and the node is
     flags: ["--preset=lan", `--seed-node=${seed.address}`, `--advertise=${wrong}`],
   });
   await eventually("the node's line", () =>
-    node.stderr.includes(`The node at ${seed.address} answers, but no message arrives at ${wrong}`),
+    node.stderr.includes(`The node at ${seed.address} responds, but no message arrives at ${wrong}`),
   );
   await eventually("the seed's line", () =>
     seed.stderr.includes(`d reaches a, but cannot be reached at ${wrong} (nothing listens there)`),

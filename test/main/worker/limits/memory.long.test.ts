@@ -44,7 +44,7 @@ it.each(["", strong])("a node with a small heap survives the copies of larger on
   }
   for (let key = 0; key < 200; key++)
     expect((await large.put(`k${key}`, "x".repeat(500_000), undefined, query)).status).toBe(200);
-  expect(small.stderr).toContain("copies from other nodes are dropped");
+  expect(small.stderr).toContain("writes replicated from other nodes are dropped");
   expect(await metric(small, "data_bytes")).toBeLessThan(1.5 * (await metric(small, "data_limit_bytes")));
 
   await small.signal("SIGKILL");

@@ -19,21 +19,21 @@ it("where nobody listens, or no node does, it says so, keeps trying, names it to
   });
   await eventually("the sentence", () =>
     node.stderr.includes(
-      `No node answers at localhost:${port} (nothing listens there): node-2 keeps trying. Check the address, and that a node runs there.`,
+      `No node responds at localhost:${port} (nothing listens there): node-2 keeps trying. Check the address, and that a node runs there.`,
     ),
   );
   await eventually("the other sentence", () =>
-    node.stderr.includes(`No node answers at ${place} (what answers there is not a Lightcone node)`),
+    node.stderr.includes(`No node responds at ${place} (what answers there is not a Lightcone node)`),
   );
   other.close();
   other.closeAllConnections();
   const { status, body } = await node.put("k", "v");
   expect(status).toBe(503);
   expect(JSON.stringify(body)).toContain(
-    `node-2 is to join through localhost:${port} and ${place}, where no node answers`,
+    `node-2 is to join through localhost:${port} and ${place}, where no node responds`,
   );
   await cluster.spawn("node-1", port).ready();
-  await eventually("the good news", () => node.stderr.includes(`A node answers at localhost:${port} now.`));
+  await eventually("the good news", () => node.stderr.includes(`A node responds at localhost:${port} now.`));
   await eventually("the join", async () => (await node.beliefs())["node-1"] === "alive");
 });
 
@@ -81,7 +81,7 @@ it("a seed that refuses the node is not called silent", async () => {
   const seeds = new Seeds("node-2", ["a:1"], (sentence) => told.push(sentence));
   for (const now of [0, 6_000]) seeds.failed("a:1", "its secret differs", now, true);
   expect(told).toEqual([]);
-  expect(seeds.trouble).not.toContain("no node answers");
+  expect(seeds.trouble).not.toContain("no node responds");
   for (const now of [7_000, 13_000]) seeds.failed("a:1", "nothing listens there", now);
   expect(told).toHaveLength(1);
 });

@@ -38,7 +38,7 @@ async function replace(operator: Operator, id: string, gone: readonly string[]):
   for (const peer of gone) said.push(await operator.evict(peer));
   expect
     .soft(said)
-    .toEqual([expect.stringContaining(`evict ${gone[1]} too`), expect.not.stringContaining("new copies")]);
+    .toEqual([expect.stringContaining(`evict ${gone[1]} too`), expect.not.stringContaining("re-replicat")]);
   await operator.untilReady();
   await operator.clients.readAll("?r=1");
   for (const _ of gone) await operator.add(1, "--existing-cluster");

@@ -44,7 +44,7 @@ const pkcs7 = (form: string) => madeBy("crl2pkcs7", "-nocrl", "-certfile", good.
 
 it.each<[string, () => Partial<TlsPaths>]>([
   ["cannot be read: there is no such file", () => ({ key: join(root, "absent") })],
-  ["does not fit --tls-cert", () => ({ key: other.key })],
+  ["does not match --tls-cert", () => ({ key: other.key })],
   ["is encrypted", () => ({ key: keyAs("pkey", "-aes256", "-passout", "pass:word") })],
   ["is encrypted", () => ({ key: keyAs("ec", "-aes256", "-passout", "pass:word") })],
   ["holds no private key", () => ({ key: good.cert })],
@@ -63,7 +63,10 @@ it.each<[string, () => Partial<TlsPaths>]>([
   ["is in PKCS #12, not in PEM: convert it with openssl pkcs12 -nocerts", () => ({ key: pkcs12() })],
   ["openssl pkcs7 -inform der -print_certs", () => ({ ca: pkcs7("der") })],
   ["openssl pkcs7 -print_certs", () => ({ ca: pkcs7("pem") })],
-  ["is only a request", () => ({ cert: madeBy("req", "-new", "-subj", "/CN=a", "-key", good.key) })],
+  [
+    "is only a certificate signing request",
+    () => ({ cert: madeBy("req", "-new", "-subj", "/CN=a", "-key", good.key) }),
+  ],
   ["decode it with base64 -d", () => ({ key: fileWith(btoa(textOf(good.key))) })],
   ["cannot be used for TLS", () => authority.issue("k1", { curve: "secp256k1" })],
   ["on the curve secp256k1", () => ({ ca: authority.issue("k2", { curve: "secp256k1" }).cert })],
@@ -169,7 +172,7 @@ async function inUse() {
 it("takes files that change one after the other when they fit together again", async () => {
   const { replace, subject } = await inUse();
   const next = foreign.issue("next");
-  expect(await replace({ cert: next.cert })).toMatch(/^.*does not fit.*keeps its old TLS files\.$/);
+  expect(await replace({ cert: next.cert })).toMatch(/^.*does not match.*keeps its old TLS files\.$/);
   expect(await replace({ key: next.key })).toMatch(/^.*signed by a CA.*keeps its old TLS files\.$/);
   expect(subject()).toBe("CN=good");
   expect(await replace({ ca: next.ca })).toMatch(/^The TLS files were read again: .*$/);
