@@ -106,7 +106,10 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
     if (connected === (state === "open") || (wasWaiting && !connected)) return;
     state = connected ? "open" : "lost";
     if (!connected)
-      failAll("The connection to the lab was lost before it answered. Look before you repeat.", false);
+      failAll(
+        "The connection to the lab was lost before it responded. Check whether the command took effect before you repeat it.",
+        false,
+      );
     else if (wasWaiting) for (const call of pending.values()) channel.send(call.frame);
     for (const listener of stateListeners) listener(connected);
   });
@@ -127,7 +130,7 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
           if (received > before && lasting.includes(command)) return wait();
           if ((isByHand || handEnded > before) && waitsForNodes.test(command)) return wait();
           pending.delete(frame.id);
-          const message = `The lab did not answer "${command}" within ${timeoutMs / 1000} s. It may still carry it out.`;
+          const message = `The lab did not respond to "${command}" within ${timeoutMs / 1000} s. It may still carry it out.`;
           reject(new LabError("timed_out", message, state === "connecting"));
         });
       };

@@ -77,7 +77,7 @@ const quorum = {
 const sealed = (what: string, chars: number) =>
   z
     .string()
-    .regex(/^[\w.-]+$/, `${what} is sent back as an answer gave it.`)
+    .regex(/^[\w.-]+$/, `${what} must be sent back exactly as a response returned it.`)
     .max(chars);
 /** The context as answers give it in `context` or in `sealed`. Another cluster refuses a sealed one. */
 const contextSchema = z.union([

@@ -59,7 +59,7 @@ const slowDiskMsMax = 200;
 export function diskRefusal(fault: LiveDiskFault): string | null {
   if (fault.kind === "heal") return null;
   if (fault.kind !== "slow")
-    return "This fault of the disk would end the node, and a joined lab cannot start it again. Make the disk slow instead.";
+    return "This disk fault would end the node, and a joined lab cannot start it again. Make the disk slow instead.";
   if (fault.ms <= slowDiskMsMax) return null;
-  return `A joined node's disk can be slowed by at most ${slowDiskMsMax} ms, because the node answers no probe while it waits for the disk.`;
+  return `A joined node's disk can be slowed by at most ${slowDiskMsMax} ms, because the node does not respond to probes while it waits for the disk.`;
 }

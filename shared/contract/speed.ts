@@ -14,7 +14,7 @@ type MeasuredConsistency = (typeof measuredConsistencies)[number];
 /** Throughput is measured with this many clients, and latency with one. */
 export const throughputClients = 32;
 
-export const speedSetting = `Writes of 100 bytes, flushed before they are acknowledged, sent to all nodes in turn. Eventual keys have up to 3 copies and wait for 2. Strong keys are on every node and wait for a majority. All nodes share this machine's processors and disk, so more nodes add work here, but no capacity.`;
+export const speedSetting = `Writes of 100 bytes, flushed before they are acknowledged, sent to all nodes in turn. Eventual keys have up to 3 replicas and wait for 2. Strong keys are on every node and wait for a majority. All nodes share this machine's CPUs and disk, so more nodes add work here, but no capacity.`;
 
 export interface SpeedRow {
   readonly nodes: number;

@@ -29,7 +29,7 @@ it("loses the plug-in's clock on purpose, shows its faults, and runs it again on
 
   cpSync(clockStore, join(own, "forget"));
   await lab.call("node.restart", { node });
-  await eventually(() => notices.some((text) => /s\.js.*has forgotten/.test(text)));
+  await eventually(() => notices.some((text) => /s\.js.*has lost data/.test(text)));
   rmSync(join(own, "forget"));
   await lab.lab.close();
 

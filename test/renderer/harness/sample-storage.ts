@@ -100,7 +100,7 @@ function recordAt(position: number, file: string, offset: number, bytes: number)
       key: `user:${position % 24}`,
       scope: isHint ? "hint for node-3" : "",
       values: [{ text: `value ${position}`, version: `node-1:${position}` }],
-      source: "copy from node-2",
+      source: "write from node-2",
     },
     problem: null,
   };

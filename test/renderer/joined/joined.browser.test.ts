@@ -53,7 +53,7 @@ describe("a joined cluster", () => {
     const next = { addresses: [`127.0.0.1:${await freePort()}`] };
     await expect
       .poll(() => running.call("cluster.join", next).catch(String), { timeout: 5_000 })
-      .toMatch(/No node answers/);
+      .toMatch(/No node responds/);
     expect(await running.state()).toMatchObject({ cluster: { name: before } });
     expect(real.complaints).toEqual([]);
   });

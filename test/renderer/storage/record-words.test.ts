@@ -17,7 +17,7 @@ const delta = { ...state, marks: [], earlierMarks: { except: [] } };
 
 it.each<[string, Mutation]>([
   ["cart = milk: written here; replaces bread", logged({ state: delta })],
-  ["cart = milk: copy from node-2; replaces bread", logged({ origin: other })],
+  ["cart = milk: write from node-2; replaces bread", logged({ origin: other })],
   ["cart = milk: handover; replaces bread", logged({ op: "handover" })],
   [
     "cart = bread | milk: read repair",
@@ -39,7 +39,7 @@ it.each<[string, Mutation]>([
     mutationOf({ kind: "hint", hint: { target: other, key, state, expires: 0 } }),
   ],
   [
-    "cart (hint for node-2) removed: delivered or given up; was bread",
+    "cart (hint for node-2) removed: delivered or dropped; was bread",
     mutationOf({ kind: "hint-done", target: other, key }),
   ],
   [

@@ -85,12 +85,12 @@ describe("a node's storage in the window", () => {
     await real.openView("storage");
     await chosen("cart = milk written here").waitFor();
     await choose("node-2");
-    await chosen("cart = milk copy from node-1").waitFor();
+    await chosen("cart = milk write from node-1").waitFor();
     await part("Its data").getByRole("row", { name: "cart milk eggs" }).waitFor();
     await part("Its stored vector clock")
       .getByRole("row", { name: /^at record/ })
       .waitFor();
-    await storage().getByRole("button", { name: "cart = eggs copy from node-1; replaces milk" }).click();
+    await storage().getByRole("button", { name: "cart = eggs write from node-1; replaces milk" }).click();
     await part("Its data").getByRole("row", { name: "cart eggs eggs" }).waitFor();
     await running.call("data.put", { ...cart, key: "drink", value: "tea" });
     await record("drink").waitFor();
@@ -108,7 +108,7 @@ describe("a node's storage in the window", () => {
       .click();
     await real.page.getByRole("tab", { name: "Overview" }).click();
     await button("Show its record in the log").click();
-    await chosen("cart = eggs copy from node-1").waitFor();
+    await chosen("cart = eggs write from node-1").waitFor();
 
     // Its record is written some steps after its entry is applied.
     await eventually(() =>

@@ -27,7 +27,7 @@ export async function compareNodes(
   from: string,
   to: string,
 ): Promise<CommandResults["merkle.compare"]> {
-  if (from === to) throw badInput("A node is compared with another one: choose two.");
+  if (from === to) throw badInput("A node cannot be compared with itself: choose two different nodes.");
   const [asker, peer] = [runningNode(cluster, from), cluster.supervisor.get(to).id];
   await allowComparison(cluster, [from, to]);
   return cluster.backend.compare(asker, peer);

@@ -38,7 +38,7 @@ export async function makeDiffer(cluster: StoreCluster, from: string, to: string
     const candidates = candidatesOf(cluster, from, to);
     const chosen = candidates.find(({ owners }) => owners.at(-1) === to);
     if (chosen === undefined) {
-      const message = `${from} and ${to} own no key whose other owners they can all reach: restart or heal those, or choose two other nodes.`;
+      const message = `${from} and ${to} own no key whose other owners they can all reach: restart those owners, heal the network, or choose two other nodes.`;
       throw new LabError("wrong_state", message);
     }
     await release(cluster);
@@ -75,7 +75,7 @@ function checkPair(cluster: StoreCluster, from: string, to: string): void {
     throw new LabError("wrong_state", message);
   }
   if (!canTalk(cluster, from, to))
-    throw new LabError("wrong_state", `The network is cut between ${from} and ${to}: heal it first.`);
+    throw new LabError("wrong_state", `The link between ${from} and ${to} is blocked: heal it first.`);
 }
 
 const canTalk = ({ network }: StoreCluster, a: string, b: string) =>

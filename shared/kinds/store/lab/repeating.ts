@@ -48,7 +48,7 @@ const deathFacts = ({ beliefs, nodes }: SessionModel): Fact[] =>
   [...nodes]
     .filter(([, { status }]) => !isDown(status))
     .map(([node]) => ({
-      about: `the nodes that ${node} takes for dead`,
+      about: `the nodes that ${node} has declared dead`,
       value: [...(beliefs.get(node) ?? [])]
         .flatMap(([of, { status }]) => (status === "dead" ? of : []))
         .sort(),

@@ -54,7 +54,7 @@ function readKey({ key, row, from }: Mutation, node: string): DataChange {
 function sourceOf({ op, origin, replicas }: Provenance, node: string): string {
   switch (op) {
     case "put":
-      return origin === node ? "written here" : `copy from ${origin}`;
+      return origin === node ? "written here" : `write from ${origin}`;
     case "delete":
       return origin === node ? "deleted here" : `tombstone from ${origin}`;
     case "repair":
@@ -74,7 +74,7 @@ function readHint({ key: name, row }: Mutation): DataChange {
   const named = { kind: "data", key: name.slice(target.length + 1), scope: `hint for ${target}` } as const;
   const hint = row as Hint | undefined;
   return hint === undefined
-    ? { ...named, values: [], removal: "removed", source: "delivered or given up" }
+    ? { ...named, values: [], removal: "removed", source: "delivered or dropped" }
     : { ...named, values: valuesOf(hint.state), source: `kept for ${target}` };
 }
 

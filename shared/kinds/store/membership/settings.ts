@@ -16,11 +16,13 @@ export const membershipSchema = z
     probeTimeout: period.describe("How long a probed node may take before others are asked to probe it."),
     gossipInterval: period.describe("Time between two rounds of rumours."),
     gossipNodes: count.describe("Number of nodes that get each round of rumours."),
-    indirectProbes: count.describe("Number of nodes that are asked to probe a node that did not answer."),
+    indirectProbes: count.describe("Number of nodes that are asked to probe a node that did not respond."),
     suspicionMult: factor.describe(
       "How long a suspected node has to refute the suspicion. Higher is longer.",
     ),
-    suspicionMaxTimeoutMult: factor.describe("How many times longer it has while no other node suspects it."),
+    suspicionMaxTimeoutMult: factor.describe(
+      "The factor by which the suspicion timeout is longer while no other node confirms the suspicion.",
+    ),
     retransmitMult: factor.describe("How often a rumour is passed on. Higher is more often."),
     awarenessMax: count.describe(
       "The largest factor by which a slow node waits longer before it suspects others.",
@@ -28,7 +30,7 @@ export const membershipSchema = z
     pushPullInterval: period.describe("Time between two full exchanges with another node."),
     reconnectInterval: period.describe("Time between two attempts to reach a dead node."),
     forgetLeftAfter: period.describe("A node that left is forgotten after this."),
-    joinRetryInterval: period.describe("Time between two attempts to join while no seed node answers."),
+    joinRetryInterval: period.describe("Time between two attempts to join while no seed node responds."),
   })
   .partial();
 

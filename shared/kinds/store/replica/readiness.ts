@@ -133,7 +133,7 @@ export class Readiness {
     } else if (silent.length > 0 && 2 * silent.length >= counted.length) {
       yield {
         reason: "No majority of the cluster has reached this node since it started.",
-        detail: `Start ${listed(silent)}, or take out those that will not return. If they run, check that ${address} leads to ${node} from there.`,
+        detail: `Start ${listed(silent)}, or evict the nodes that will not return. If they run, check that ${address} leads to ${node} from there.`,
       };
     }
   }
@@ -143,7 +143,7 @@ export class Readiness {
     if (groups.length === 0 && this.#expectsGroups)
       yield { reason: "This node is not a member of the Raft groups yet.", detail: "" };
     if (rival !== null)
-      yield { reason: "This node has met Raft groups that were founded apart from its own.", detail: "" };
+      yield { reason: "This node has met Raft groups that were formed separately from its own.", detail: "" };
     for (const group of groups) {
       const { voters } = strongSettingsOf(this.#config.replication.raft);
       const reason = describeUnreadyMember(group, this.#parts.placements.everybody, voters);

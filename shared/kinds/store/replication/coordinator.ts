@@ -364,7 +364,7 @@ export class Coordinator implements ReplicationPart {
     };
     if (!isAble && (isOwner || this.#view.isAsking?.() === true)) {
       fx.rare.reached("a write sent to an owner that is being refilled");
-      return decline("has lost its data and is being refilled");
+      return decline("has lost its data and is being resynced");
     }
     if (isOwner && this.#leavesToNextOwner({ request, quorum, placement })) {
       fx.rare.reached("a request sent to an owner that is starting");

@@ -49,7 +49,7 @@ export class Memory {
   get waitsFor(): readonly string[] {
     return this.takesCopies
       ? []
-      : [`${this.#node} waits for memory to store the copies of other nodes. ${this.report.advice}`];
+      : [`${this.#node} waits for memory to store writes replicated from other nodes. ${this.report.advice}`];
   }
 
   /** The answer to a client that wants to add data; null while there is room. */

@@ -61,7 +61,7 @@ export function tooFewReached(
   );
 }
 
-const counted = { r: "replies (r)", w: "durable copies (w)", holders: "owners that hold what it found" };
+const counted = { r: "replies (r)", w: "replies (w)", holders: "acknowledgements of its read repair" };
 
 /** `count` of `needed` had answered when the time was over. */
 export function timedOut(

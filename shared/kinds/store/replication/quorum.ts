@@ -70,7 +70,8 @@ export function checkRequest(
 
 /** Returns null when `quorum` is valid: whole numbers, 1 ≤ r, w ≤ n ≤ members. */
 export function problemOf({ n, r, w }: Quorum, members: number): string | null {
-  if (!Number.isInteger(n) || n < 1) return `n = ${n} replicas make no sense; use a whole number from 1.`;
+  if (!Number.isInteger(n) || n < 1)
+    return `n = ${n} is not a valid number of replicas; use a whole number from 1.`;
   if (n > members)
     return `n = ${n} replicas need ${n} nodes, but this node knows ${members}: add nodes or ask for fewer replicas.`;
   if (!Number.isInteger(r) || r < 1 || r > n)
@@ -109,7 +110,7 @@ export function describeQuorumFailure(
 ): string {
   const { request, placement, quorum, isSloppy, failed } = pending;
   const { op } = request;
-  const what = op === "get" ? `${needed} replies (r)` : `${needed} durable copies (w)`;
+  const what = op === "get" ? `${needed} replies (r)` : `${needed} acknowledgements (w)`;
   if (placement.owners.length < needed) {
     return `A ${op} needs ${what}, but there is room for only ${placement.owners.length} of ${quorum.n} replicas: add nodes or ask for a smaller quorum.`;
   }
@@ -123,8 +124,8 @@ export function describeQuorumFailure(
     ];
     return `A ${op} needs ${what}, but ${causes.join(", and ")}: try again later or ask for a smaller quorum.`;
   }
-  const answered = successful.length === 0 ? "" : `only ${listed(successful)} answered and `;
-  const instead = isSloppy ? ", and too few nodes can stand in for them" : "";
+  const answered = successful.length === 0 ? "" : `only ${listed(successful)} responded and `;
+  const instead = isSloppy ? ", and there are too few fallback nodes" : "";
   const effect = isDefinite ? "" : " It may have happened.";
   return `A ${op} needs ${what}, but ${answered}${listed(failed)} cannot be reached${instead}: try again later or ask for a smaller quorum.${effect}`;
 }
@@ -132,7 +133,7 @@ export function describeQuorumFailure(
 /** Explains why an idempotent write was refused: too few owners have said whether they know it. */
 export function describeUncheckedRetry(asked: Pending): string {
   const { needed } = asked;
-  return `A write under a name (Idempotency-Key) needs ${needed} replies (r) first, so that it is not carried out twice, but only ${listed(respondents(asked))} answered: try again later, under the same name.`;
+  return `A write with an Idempotency-Key needs ${needed} replies (r) first, so that it is not carried out twice, but only ${listed(respondents(asked))} responded: try again later, with the same Idempotency-Key.`;
 }
 
 /** Explains why a request was given up that waited until other nodes had their place or their data. */
@@ -144,13 +145,13 @@ export function describePendingOwners(
 ): string {
   const { op } = start.request;
   const { quorum } = start;
-  const what = op === "get" ? `${quorum.r} replies (r)` : `${quorum.w} durable copies (w)`;
+  const what = op === "get" ? `${quorum.r} replies (r)` : `${quorum.w} acknowledgements (w)`;
   const coming = awaited.filter((node) => isActive(view.status(node) ?? "alive"));
   if (coming.length === 0)
     return `A ${op} needs ${what}, but ${listed(awaited)} cannot be reached: try again later or ask for a smaller quorum.`;
   const causes = op === "get" ? describeResyncs(start, view) : "";
   const are = coming.length === 1 ? "is" : "are";
-  return `A ${op} needs ${what}, but ${listed(coming)} ${are} still entering the ring or being refilled after ${waited} ms: try again in a moment, or ask for a smaller quorum.${causes}`;
+  return `A ${op} needs ${what}, but ${listed(coming)} ${are} still entering the ring or being resynced after ${waited} ms: try again in a moment, or ask for a smaller quorum.${causes}`;
 }
 
 /** For a lab: the field `quorum` of the answer to this operation (../trace/names.ts). */

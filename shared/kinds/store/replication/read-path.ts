@@ -356,7 +356,7 @@ export class ReadPath {
     if (read.askAt !== null) {
       fx.rare.reached("a causal read given up");
       const message =
-        "No reachable replica has all writes that this session has seen: try again, or wait longer (at most the request time-out). If this continues while all replicas are up, the writes were lost or forgotten long ago: begin a new session.";
+        "No reachable replica has all writes that this session has seen: try again, or wait longer (at most the request timeout). If this continues while all replicas are up, the writes were lost or forgotten long ago: begin a new session.";
       answer(fx, read, failure(read, "not_yet", message));
       return;
     }

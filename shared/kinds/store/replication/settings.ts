@@ -31,18 +31,24 @@ const allSettings = z.strictObject({
   sloppy: z
     .boolean()
     .describe(
-      "Copies on stand-ins count towards W, and stand-ins answer reads. The store stays available, but reads may be stale.",
+      "Sloppy quorum: fallback nodes count towards W, and serve reads. The store stays available, but reads may be stale.",
     ),
   hints: z
     .boolean()
-    .describe("Writes for an owner that cannot be reached are kept by a stand-in until it is back."),
+    .describe(
+      "Hinted handoff: a fallback node keeps the writes for an unreachable owner until that owner is back.",
+    ),
   hintLifetime: settingDuration.describe(
     "A hint is dropped after this time, and anti-entropy repairs the replica.",
   ),
-  hintsPerSecond: z.number().min(0.1).max(1e6).describe("Most hints per second for each owner that is back."),
+  hintsPerSecond: z
+    .number()
+    .min(0.1)
+    .max(1e6)
+    .describe("The maximum number of hints per second sent to each owner that is back."),
   readRepair: z
     .enum(["off", "background", "blocking"])
-    .describe('"blocking": a read is answered when a write quorum has the values that it returns.'),
+    .describe('"blocking": a read responds only when a write quorum has the values that it returns.'),
   antiEntropyInterval: settingDuration.describe(
     "Time between two comparisons with another node; 0: only on command.",
   ),
@@ -63,7 +69,7 @@ const allSettings = z.strictObject({
     .boolean()
     .describe("A node drops the keys that it no longer owns by itself, once all their owners have them."),
   consistency: consistencySchema.describe(
-    "The consistency of requests that name none: for all keys, or by key prefix. The longest matching prefix counts.",
+    "The default consistency of requests: for all keys, or by key prefix. The longest matching prefix counts.",
   ),
   raft: raftSchema.describe("The Raft groups behind strong consistency."),
 });
@@ -96,7 +102,7 @@ export function problemOfSettings(
     return `hintLifetime (${hintLifetime} ms) must be shorter than tombstoneLifetime (${tombstoneLifetime} ms): a hint that outlives the tombstone of its key would bring the deleted value back.`;
   }
   if (2 * requestTimeout >= tombstoneLifetime) {
-    return `tombstoneLifetime (${tombstoneLifetime} ms) must be longer than twice the request time-out (${requestTimeout} ms): a request under way may still carry the deleted value.`;
+    return `tombstoneLifetime (${tombstoneLifetime} ms) must be longer than twice the request timeout (${requestTimeout} ms): a request in flight may still carry the deleted value.`;
   }
   if (raft.reads === "lease" && raft.preVote === false) {
     return "raft.reads cannot be lease without raft.preVote: a lease relies on followers that refuse to vote while they hear their leader.";

@@ -29,11 +29,15 @@ export const hasStoppedTimers = (raft: RaftOptions = {}): boolean =>
   (raft.electionTimeout ?? 0) > electionTimeouts.classroom;
 
 const allSettings = z.strictObject({
-  voters: z.int().min(1).max(9).describe("Most voters of a group (5). All other nodes are learners."),
+  voters: z
+    .int()
+    .min(1)
+    .max(9)
+    .describe("The maximum number of voters in a group (5). All other nodes are learners."),
   splits: z
     .array(z.string().min(1).max(1_024))
     .max(15)
-    .describe("Keys at which another group begins. They are fixed when the groups are founded."),
+    .describe("Keys at which another group begins. They are fixed when the groups are formed."),
   timers: z
     .enum(["fast", "default", "classroom"])
     .describe("An election timeout of 80 ms, 250 ms or 2 s. Heartbeats come four times as often."),
@@ -43,7 +47,7 @@ const allSettings = z.strictObject({
   reads: z
     .enum(["index", "lease", "local"])
     .describe(
-      '"index": a quorum confirms the leader for each read. "lease": the leader trusts its clock instead. "local": nobody is asked, so reads may be stale; only to show why.',
+      '"index": a quorum confirms the leader for each read. "lease": the leader trusts its clock instead. "local": no other node is asked, so reads may be stale; for demonstrations only.',
     ),
   elections: z
     .enum(["timer", "manual"])
@@ -56,7 +60,7 @@ const allSettings = z.strictObject({
     .describe(
       "False: a leader without a majority does not step down. That is the default with manual elections.",
     ),
-  batch: z.int().min(1).max(10_000).describe("Most entries in one message (256)."),
+  batch: z.int().min(1).max(10_000).describe("The maximum number of entries in one message (256)."),
   keptEntries: z
     .int()
     .min(1)

@@ -294,7 +294,7 @@ function problemOfSize(state: KeyState): OperationError | null {
     return refusal("bad_context", message);
   }
   if (versions.length === 1 || sizeOf(state) <= stateBytesMax) return null;
-  const message = `The key has ${versions.length - 1} concurrent versions, as much as can be kept together: read it and write with the context you get, which takes their place.`;
+  const message = `The key has ${versions.length - 1} concurrent versions, and has no room for more: to replace them, read it and write with the context you get.`;
   return refusal("too_large", message);
 }
 

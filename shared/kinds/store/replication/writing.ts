@@ -114,7 +114,7 @@ export function mayLoseToItsContext(store: KeyStore, request: ClientRequest): bo
 }
 
 export const contextOutOfReach =
-  "No replica in reach has the version that the context names, so this write might lose against it: try again, or use another node.";
+  "No reachable replica has the version that the context names, so this write might lose against it: try again, or use another node.";
 
 /**
  * True when the first try of an idempotent write, if it was acknowledged, is certainly known to any R owners. Then the
@@ -146,7 +146,7 @@ function addedTo({ versions }: KeyState, dot: Dot): number | undefined {
 }
 
 export const tokenTaken =
-  "This request's name (Idempotency-Key) was given to another write of this key: repeat that one, or use a new name.";
+  "This Idempotency-Key was used for a different write of this key: repeat that write, or use a new Idempotency-Key.";
 
 /**
  * True when the version that was written under this token is still there and has another value. Merged values are

@@ -26,9 +26,9 @@ import { storeFigures } from "./schema/figures.ts";
 const cluster = {
   preset: z.enum(presets).default("lab").describe("The timing of failure detection and gossip."),
   ...quorum,
-  virtualNodes: virtualNodes.default(150).describe("The number of places of each node on the ring."),
+  virtualNodes: virtualNodes.default(150).describe("The number of virtual nodes per node."),
   gossip: z.boolean().default(true).describe("Whether nodes look for each other."),
-  membership: membershipSchema.optional().describe("Single values that replace those of the preset."),
+  membership: membershipSchema.optional().describe("Overrides for individual values of the preset."),
   requestTimeout: duration.default(1_000).describe("How long a coordinator waits for its quorum."),
   traceClients: z
     .boolean()
@@ -38,7 +38,7 @@ const cluster = {
   modules: z
     .array(z.string().regex(codeFileEnding, "must be a JavaScript or TypeScript file, such as ./stock.js"))
     .optional()
-    .describe("The files of your own modules. A relative path counts from the scenario's file."),
+    .describe("The files of your own modules. Paths are relative to the scenario's file."),
 };
 
 const eachTime = <Schema extends z.ZodType>(schema: Schema, name: string) =>
@@ -101,7 +101,7 @@ const conditionTexts: Texts<typeof conditions> = {
 const faults = {
   join: "A new node joins, and is removed again.",
   leave: "A node is removed, and joins again.",
-  "slow-leave": "A node stops while its handovers are delayed by seconds, and starts again.",
+  "slow-leave": "A node stops while its rebalancing messages are delayed by seconds, and starts again.",
   "lose-disk": "Fewer than w nodes, but at least one, are killed, and start again with empty disks.",
   "lose-owners": "As many nodes as a key has replicas are killed, and start again with empty disks.",
   replace: "Fewer than w nodes, but at least one, are killed and removed. New ones join under their names.",
@@ -123,7 +123,7 @@ export type StoreFault = keyof typeof faults;
 export const storeFormat = {
   names: ["store"],
   refusals: {
-    settings: `"settings" is for other kinds of node: those of the store stand directly under "cluster"`,
+    settings: `"settings" is for other kinds of node: the store's settings go directly under "cluster"`,
     call: `"call" is for other kinds of node: each request of the store has its own action`,
   },
   cluster,

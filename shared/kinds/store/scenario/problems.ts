@@ -70,7 +70,7 @@ export function* quorumProblems(
   usual: PartOfQuorum = {},
 ): Generator<Problem> {
   if (n !== undefined && n > nodes) {
-    yield { path: [...path, "n"], message: `n = ${n} copies need ${n} nodes, and there are ${nodes}` };
+    yield { path: [...path, "n"], message: `n = ${n} replicas need ${n} nodes, and there are ${nodes}` };
     return;
   }
   const copies = n ?? usual.n ?? Math.min(3, nodes);
@@ -82,7 +82,7 @@ export function* quorumProblems(
     const at = (name === "r" ? r : w) === undefined ? "n" : name;
     yield {
       path: [...path, at],
-      message: `${name} = ${wanted} can never be met: a key has n = ${copies} ${copies === 1 ? "copy" : "copies"}`,
+      message: `${name} = ${wanted} can never be met: a key has n = ${copies} ${copies === 1 ? "replica" : "replicas"}`,
     };
   }
 }
@@ -106,7 +106,7 @@ function* stormProblems({ storm, cluster }: Scenario): Generator<Problem> {
   if (forGood >= 0 && cluster.nodes.length <= n) {
     yield {
       path: ["storm", "faults", forGood],
-      message: `"lose-node" leaves as many nodes as a key has copies, and the cluster has no more than these ${n}`,
+      message: `"lose-node" leaves as many nodes as a key has replicas, and the cluster has no more than these ${n}`,
     };
   }
 }
@@ -158,7 +158,7 @@ function* requestProblems(scenario: Scenario): Generator<Problem> {
       yield* quorumProblems(value, nodes, at(), cluster);
     }
     const as = asOf(action);
-    const message = `"${blind}" is the context of one who has seen nothing: give the operation another name`;
+    const message = `"${blind}" is reserved for the empty context: give the operation another name`;
     if (as === blind) yield { path: at("as"), message };
     else if (as !== undefined) operations.add(as);
   }
@@ -191,7 +191,7 @@ function* expectationProblems(
     yield* undefinedName("snapshot", to, names.snapshots, at("to"));
     for (const [field, [low, high]] of Object.entries({ ring, modulo })) {
       if (low > high)
-        yield { path: at(field), message: `"${field}" goes from ${low} to ${high}, which is nothing` };
+        yield { path: at(field), message: `"${field}" goes from ${low} to ${high}, which is an empty range` };
     }
   }
   if ("leader" in expectation) yield* names.inFields(expectation.leader, ["is"], path);

@@ -58,12 +58,12 @@ export class GroupBootstrap {
     const [unsure] = this.#unsure;
     const trouble = fx.seeds.silent.length > 0 ? fx.seeds.troubleOf(fx.node) : unsure && silenceOf(...unsure);
     if (trouble !== undefined) return `${trouble.problem}, where groups may exist already. ${trouble.advice}`;
-    if (!fx.isServing) return `${fx.node} has not taken its place on the ring yet.`;
+    if (!fx.isServing) return `${fx.node} has not entered the ring yet.`;
     if (nodes.length < nodesMin)
       return `They need ${nodesMin} nodes, and ${fx.node} knows ${nodes.length}. Start more nodes, or use --n=1 --r=1 --w=1 for a single node.`;
     const silent = this.#hasAsked ? this.#silent : [];
-    if (silent.length === 0) return `${nodes[0]} founds them when it has reached every node.`;
-    return `That needs an answer from every node, once, and there is none from ${listed(silent)}. Start or upgrade each node, or take it out.`;
+    if (silent.length === 0) return `${nodes[0]} forms them when it has reached every node.`;
+    return `That needs a response from every node, once, and there is none from ${listed(silent)}. Start or upgrade each node, or evict it.`;
   }
 
   /** True when groups are wanted, and the bootstrap takes longer than it does among nodes that all answer. */

@@ -42,8 +42,8 @@ export function planRecovery({ charter, answers, silent, wall }: Findings): Reco
   const isNeeded = rivals.length > 0 || sources.some((source) => source !== null);
   const refusal = isNeeded
     ? obstacleIn([...side, ...rivals])
-    : "Every Raft group has a leader or a quorum in reach, so there is nothing to recover.";
-  const unanswered = `There is no answer from ${listed(silent)}.`;
+    : "Every Raft group has a leader or a reachable quorum, so there is nothing to recover.";
+  const unanswered = `There is no response from ${listed(silent)}.`;
   if (refusal !== null) return { next: null, text: silent.length > 0 ? `${refusal} ${unanswered}` : refusal };
 
   const groups = charter.groups.map(({ from }, group): GroupCharter => {
@@ -72,12 +72,12 @@ export function planRecovery({ charter, answers, silent, wall }: Findings): Reco
 function obstacleIn(answers: readonly Answer[]): string | null {
   const old = answers.filter(({ copies, hasData }) => copies === undefined && hasData);
   if (old.length > 0)
-    return `The release on ${nodesOf(old)} is too old to say what it has, and a recovery could delete the best copy. Upgrade or stop ${nodesOf(old)} first.`;
+    return `The release on ${nodesOf(old)} is too old to say what it has, and a recovery could delete the most up-to-date replica. Upgrade or stop ${nodesOf(old)} first.`;
   const holder = answers.find(({ copies = [] }) =>
     copies.some(({ rows, openWrites }) => rows + openWrites > 0),
   );
   if (holder === undefined || holder === answers[0]) return null;
-  return `${answers[0]!.node} has no data, but ${holder.node} has strong keys. Recover at ${holder.node}, or take that node out first.`;
+  return `${answers[0]!.node} has no data, but ${holder.node} has strong keys. Recover at ${holder.node}, or evict that node first.`;
 }
 
 /**
@@ -92,16 +92,16 @@ function firstIndex(answers: readonly Answer[], { versionOffset }: Copy, wall: T
 }
 
 function groupSentence(source: Copy | null, group: number): string {
-  if (source === null) return `Raft group ${group} has a leader or a quorum in reach, and stays as it is.`;
+  if (source === null) return `Raft group ${group} has a leader or a reachable quorum, and stays as it is.`;
   const { member, lastIndex, lastTerm, rows, openWrites } = source;
   const log = lastIndex === 0 ? "no log" : `log up to entry ${lastIndex} of term ${lastTerm}`;
   const open = openWrites === 0 ? "" : `, unconfirmed writes that take effect: ${openWrites}`;
-  return `Raft group ${group} starts again from the copy of ${nodeOfMember(member)} (${log}, keys and rows: ${rows}${open}).`;
+  return `Raft group ${group} starts again from the replica on ${nodeOfMember(member)} (${log}, keys and rows: ${rows}${open}).`;
 }
 
 function rivalSentence(rivals: readonly Answer[]): string {
   const counts = rivals.map(({ copies = [] }) => copies.reduce((sum, { rows }) => sum + rows, 0));
-  return `The groups of ${nodesOf(rivals)} were founded apart, and their data is deleted (keys and rows: ${Math.max(...counts)}).`;
+  return `The groups of ${nodesOf(rivals)} were formed separately, and their data is deleted (keys and rows: ${Math.max(...counts)}).`;
 }
 
 const nodesOf = (answers: readonly Answer[]): string => listed(answers.map(({ node }) => node).sort());

@@ -284,7 +284,7 @@ export class Requests {
   }
 
   #unknown(what: string): Outcome {
-    const message = `${this.#options.fx.node} ${what} while the write was under way. ${mayHaveHappened}`;
+    const message = `${this.#options.fx.node} ${what} while the write was in flight. ${mayHaveHappened}`;
     return failure("timed_out", message, false);
   }
 

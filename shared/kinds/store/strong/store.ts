@@ -305,18 +305,18 @@ export class StrongStore {
   }
 
   #describeRival(rival: NodeId): string {
-    return `${this.#fx.node} and ${rival} belong to Raft groups that were founded apart. Choose the side whose strong keys stay, and send POST /api/v1/raft/recover to one of its nodes.`;
+    return `${this.#fx.node} and ${rival} belong to Raft groups that were formed separately. Choose the side whose strong keys stay, and send POST /api/v1/raft/recover to one of its nodes.`;
   }
 
   #noSuchGroup(number: number): Outcome {
     const { length } = this.groups;
     const known =
-      length === 0 ? "The first strong request founds the groups." : `The last one is ${length - 1}.`;
+      length === 0 ? "The first strong request forms the groups." : `The last one is ${length - 1}.`;
     return failure("no_such_group", `There is no Raft group ${number}. ${known}`);
   }
 
   get #notBootstrapped(): string {
-    return `The Raft groups are not founded yet. ${this.#bootstrap.obstacle}`;
+    return `The Raft groups are not formed yet. ${this.#bootstrap.obstacle}`;
   }
 
   #tickBootstrap(): void {

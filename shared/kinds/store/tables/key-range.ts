@@ -17,7 +17,7 @@ export const keyRangeSchema = z
     ({ key, prefix, from, to }) =>
       [key !== undefined, prefix !== undefined, from !== undefined || to !== undefined].filter(Boolean)
         .length <= 1,
-    "say one of: a key, a prefix, or from and to",
+    "give one of: a key, a prefix, or from and to",
   );
 export type KeyRange = z.infer<typeof keyRangeSchema>;
 

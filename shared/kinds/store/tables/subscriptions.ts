@@ -164,7 +164,7 @@ export function subscribe(
   if (after > last) {
     return {
       code: "ahead",
-      message: `Position ${after} lies beyond the log, which ends at ${last}: it is not the log that position is from. ${resubscribeAdvice}`,
+      message: `Position ${after} lies beyond the log, which ends at ${last}: the position is from a different log. ${resubscribeAdvice}`,
     };
   }
   return after + 1 < first ? compacted(after, first) : new Subscription(request, after);

@@ -169,7 +169,7 @@ describe("with one address", () => {
 describe("bad input is one sentence, and the cluster goes on", () => {
   it("nothing listens, or something else", async () => {
     const port = await freePort();
-    expect(await refusal([`127.0.0.1:${port}`])).toMatch(/^No node answers at http:/);
+    expect(await refusal([`127.0.0.1:${port}`])).toMatch(/^No node responds at http:/);
     const server = createServer((_, response) => response.end("<html>")).listen(port, "127.0.0.1");
     onTestFinished(() => void server.close());
     expect(await refusal([`127.0.0.1:${port}`])).toMatch(/is not a Lightcone node/);

@@ -69,7 +69,7 @@ export class Bootstrap {
     const meanwhile = this.#hasBegunEarly
       ? "It serves eventual keys as a new cluster, so its reads miss what an existing cluster holds."
       : isClusterExisting
-        ? "It has no data and was started with --existing-cluster, so it answers no reads."
+        ? "It has no data and was started with --existing-cluster, so it serves no reads."
         : `If it finds no node with data within ${searchTime / 1_000} seconds of its start, it serves without them.`;
     return [`${problem}. ${meanwhile} ${advice}`];
   }

@@ -79,6 +79,6 @@ interface SeedTrouble {
 }
 
 export const silenceOf = (node: NodeId, seeds: readonly string[]): SeedTrouble => ({
-  problem: `${node} has no answer from ${itsSeeds(seeds)}`,
+  problem: `${node} has no response from ${itsSeeds(seeds)}`,
   advice: `Start the missing nodes. If a seed is gone for good, restart ${node} without that --seed-node.`,
 });

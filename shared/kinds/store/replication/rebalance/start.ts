@@ -121,7 +121,7 @@ export class Start {
     const unheard = this.#isLate ? this.#unheard : [];
     if (unheard.length > 0)
       return [
-        `${node} has asked ${listed(unheard)} about deletions, and cannot use its old keys without an answer. Check the links between them.`,
+        `${node} has asked ${listed(unheard)} about deletions, and cannot use its old keys without a response. Check the links between them.`,
       ];
     const absent = this.#silent.filter((other) => !audience().includes(other));
     if (absent.length === 0) return [];

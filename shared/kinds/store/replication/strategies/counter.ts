@@ -81,7 +81,7 @@ export const counter = merged<Facts>({
       !Number.isSafeInteger(sum) ||
       !newestTotals(after).every(([, [, total]]) => Number.isSafeInteger(total))
     ) {
-      return badValue("The counter would leave the whole numbers that can be counted exactly.");
+      return badValue("The counter would overflow the range of exact integers.");
     }
     return { ...version, value: String(sum), facts: after };
   },

@@ -7,7 +7,7 @@ import { caller, consistency, requestToken } from "../../../../scenario/schema/t
 
 export const quorum = {
   n: z.number().int().min(1).optional().describe("The number of replicas of a key."),
-  r: z.number().int().min(1).optional().describe("The number of replicas that must answer a read."),
+  r: z.number().int().min(1).optional().describe("The number of replicas that must respond to a read."),
   w: z.number().int().min(1).optional().describe("The number of replicas that must store a write."),
 };
 export const virtualNodes = z.number().int().min(1).max(1_000).optional();
@@ -15,17 +15,20 @@ export const virtualNodes = z.number().int().min(1).max(1_000).optional();
 /** Options of a request that differ from the cluster's settings. */
 export const requestOptions = {
   ...quorum,
-  sloppy: z.boolean().optional().describe("Whether copies on stand-ins count for this operation."),
+  sloppy: z
+    .boolean()
+    .optional()
+    .describe("Whether fallback nodes count towards the quorum of this operation."),
   consistency: consistency
     .optional()
     .describe(
-      '"causal": the answer includes everything that the client has read or written, on any node. "strong": the operation is linearizable, and leaves out n, r, w, sloppy and context.',
+      '"causal": the response includes everything that the client has read or written, on any node. "strong": the operation is linearizable, and leaves out n, r, w, sloppy and context.',
     ),
 };
 
 const token = requestToken
   .optional()
-  .describe("The client's name for the write. A retry with the same name is not carried out twice.");
+  .describe("An idempotency key for the write. A retry with the same token is not carried out twice.");
 
 export const group = z.int().min(0).max(15).optional().describe("The number of the Raft group (0).");
 
@@ -149,17 +152,17 @@ export const storeActions = {
   recover: z
     .strictObject(caller)
     .describe(
-      "Groups without a leader or a quorum in reach start again from their best copies. Writes may be lost.",
+      "Groups without a leader or a reachable quorum restart from their most up-to-date replicas. Writes may be lost.",
     ),
   "cluster-snapshot": z
     .strictObject(caller)
-    .describe("All nodes cut for a cluster snapshot. Real nodes also store their parts."),
-  "kill-leader": leaderFault.describe("Kills the present leader of the Raft group, or of the real servers."),
+    .describe("All nodes record a consistent cut for a cluster snapshot. Real nodes also store their parts."),
+  "kill-leader": leaderFault.describe("Kills the current leader of the Raft group, or of the real servers."),
   "pause-leader": leaderFault.describe(
-    "Pauses the present leader of the Raft group, or of the real servers.",
+    "Pauses the current leader of the Raft group, or of the real servers.",
   ),
   "isolate-leader": leaderFault.describe(
-    "Isolates the present leader of the Raft group, or of the real servers.",
+    "Isolates the current leader of the Raft group, or of the real servers.",
   ),
 } as const;
 

@@ -58,7 +58,7 @@ export const storeExpectations = {
   "explained-reads": z
     .literal([true, "unless-lost"])
     .describe(
-      'No value is lost or invented, in any read or on any node at the end. It goes only by the answers that clients got, and does not trust dots or contexts. "unless-lost" leaves out keys with a write whose disks were all wiped or removed, if the cluster has reported that loss.',
+      'No value is lost or invented, in any read or on any node at the end. It uses only the responses that clients got, and does not trust dots or contexts. "unless-lost" leaves out keys with a write whose disks were all wiped or removed, if the cluster has reported that loss.',
     ),
   "causal-sessions": yes(
     "A causal read includes all that its client has read or written, and what came before that.",

@@ -8,7 +8,7 @@ const linksSchema = z
   .strictObject({
     places: z
       .record(nodeId, z.tuple([z.number(), z.number()]))
-      .describe("The place of each node as [across, down], in any unit. Without all of them, a circle."),
+      .describe("The position of each node as [across, down], in any unit. Without all of them, a circle."),
     votes: z.boolean().describe("Whether the votes of the newest term are drawn as arrows."),
     say: diagramSchema.shape.say,
   })

@@ -25,7 +25,7 @@ it.each(["killed", "stopped"])("two of three nodes lose nothing by three such st
     for (const node of two) cluster.start(node, three, true);
     cluster.run(3_000);
     expect(cluster.replica("node-1").waitsFor).toEqual([
-      expect.stringContaining("The vote of node-2 and node-3 is on another data folder"),
+      expect.stringContaining("The vote of node-2 and node-3 is in a different data directory"),
     ]);
     for (const node of two) {
       if (how === "stopped") cluster.leave(node);

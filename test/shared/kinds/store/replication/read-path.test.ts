@@ -82,7 +82,7 @@ describe("blocking read repair", () => {
     const error = errorOf(made.fx.outcomes.at(-1));
     expect(error).toMatchObject({ code: "timed_out", definite: true });
     expect(error?.message).toBe(
-      "The get had 2 of 3 owners that hold what it found within 1000 ms: it certainly changed nothing; try again.",
+      "The get had 2 of 3 acknowledgements of its read repair within 1000 ms: it certainly changed nothing; try again.",
     );
   });
 });

@@ -77,7 +77,7 @@ describe("a key with as many siblings as a message can hold", () => {
       code: "too_large",
       definite: true,
       message:
-        "The key has 3 concurrent versions, as much as can be kept together: read it and write with the context you get, which takes their place.",
+        "The key has 3 concurrent versions, and has no room for more: to replace them, read it and write with the context you get.",
     });
     expect(sent(made)).toEqual([]);
     expect(made.store.get(key).versions).toHaveLength(3);

@@ -60,7 +60,9 @@ describe("a recovery", () => {
     const cluster = withDeposedLeader();
     const plan = cluster.order("node-1", { ...recover, isDryRun: true });
     expect(plan).toMatchObject({
-      result: expect.stringMatching(/copy of node-2 .* no answer from node-3, node-4 and node-5\. .* lost/),
+      result: expect.stringMatching(
+        /replica on node-2 .* no response from node-3, node-4 and node-5\. .* lost/,
+      ),
     });
     expect(cluster.get("node-2", "balance")).toBe("quorum_not_met");
     expect(cluster.order("node-1", recover)).toEqual(plan);
@@ -84,7 +86,7 @@ describe("a recovery", () => {
     for (const node of cluster.up) cluster.restart(node);
     cluster.kill("node-1");
     expect(cluster.order("node-2", recover)).toMatchObject(
-      refusedWith("nothing to recover. There is no answer from node-1."),
+      refusedWith("nothing to recover. There is no response from node-1."),
     );
     expect(cluster.raft("node-2").leader).toBeNull();
   });
@@ -206,10 +208,10 @@ describe("a recovered charter", () => {
         apart.put("other", "theirs", "v");
         if (release === "0.1.0") asOldRelease(apart, "other");
       });
-      expect(cluster.replica("node-1").waitsFor).toContainEqual(expect.stringContaining("founded apart"));
+      expect(cluster.replica("node-1").waitsFor).toContainEqual(expect.stringContaining("formed separately"));
       expect(cluster.order("node-1", recover)).toMatchObject({
         result: expect.stringContaining(
-          "other were founded apart, and their data is deleted (keys and rows: 1)",
+          "other were formed separately, and their data is deleted (keys and rows: 1)",
         ),
       });
       cluster.run(1_000);

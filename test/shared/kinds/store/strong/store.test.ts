@@ -86,7 +86,7 @@ describe("founding", () => {
       cluster.run(35_000);
       for (const node of cluster.up)
         expect(cluster.put(node, "k", "2")).toMatchObject(
-          saying("node-2 has no answer from its seeds node-3:1, node-4:1 and node-5:1"),
+          saying("node-2 has no response from its seeds node-3:1, node-4:1 and node-5:1"),
         );
       for (const node of five.slice(2)) cluster.start(node, five);
       cluster.run(5_000);
@@ -100,7 +100,7 @@ describe("founding", () => {
     cluster.run(3_000);
     for (const node of cluster.up)
       expect(cluster.replica(node).waitsFor).toContainEqual(
-        expect.stringMatching(/not founded.* its seed gone:1.* restart node-2 without that --seed-node/),
+        expect.stringMatching(/not formed.* its seed gone:1.* restart node-2 without that --seed-node/),
       );
     cluster.restart("node-2");
     cluster.run(2_000);
@@ -114,7 +114,8 @@ describe("founding", () => {
     for (const node of ["node-1", "other"]) cluster.put(node, node, "v");
     cluster.input("other", { kind: "command", command: { kind: "join", addresses: ["node-1:1"] } });
     cluster.run(2_000);
-    for (const node of cluster.up) expect(cluster.put(node, "k", "v")).toMatchObject(saying("founded apart"));
+    for (const node of cluster.up)
+      expect(cluster.put(node, "k", "v")).toMatchObject(saying("formed separately"));
     cluster.order("other", { kind: "recover" });
     cluster.run(1_000);
     expect([cluster.get("node-1", "other"), cluster.get("node-1", "node-1")]).toEqual(["v", null]);

@@ -92,7 +92,7 @@ describe("an empty node that was told that its cluster exists", () => {
       expect(cluster.ask("node-1", { op: "put", key, value }).ok).toBe(true);
       expect(cluster.ask("node-1", { op: "get", key }).ok).toBe(false);
       expect(cluster.replica("node-1").waitsFor).toEqual([
-        expect.stringMatching(/answers no reads.* restart node-1 without that --seed-node/),
+        expect.stringMatching(/serves no reads.* restart node-1 without that --seed-node/),
       ]);
       cluster.kill("node-1");
       cluster.start("node-1", ["node-2"], true);
