@@ -12,12 +12,12 @@ import { drawLinks, onCluster, onLinks, type StormContext } from "./storm.ts";
 export const answerLossSchema = z.strictObject({
   from: nodeId
     .optional()
-    .describe("The node that has dialled, or the location of the client. By default any."),
-  to: nodeId.optional().describe("The node that answers. By default any."),
+    .describe("The node that opened the connection, or the location of the client. By default any."),
+  to: nodeId.optional().describe("The node that responds. By default any."),
   callers: z
     .enum(["clients", "nodes"])
     .optional()
-    .describe("Only the connections of these. By default of both."),
+    .describe("Limits the fault to connections from clients, or from nodes. By default both."),
   after: label
     .optional()
     .describe(
@@ -26,7 +26,7 @@ export const answerLossSchema = z.strictObject({
   share: share
     .optional()
     .describe(
-      "The share of these answers that is lost: 1 by default. 0 ends an earlier fault with the same `from` and `to`.",
+      "The share of matching responses that is lost: 1 by default. 0 ends an earlier fault with the same `from` and `to`.",
     ),
   times: z
     .number()
@@ -34,7 +34,7 @@ export const answerLossSchema = z.strictObject({
     .min(1)
     .optional()
     .describe(
-      "It ends after so many lost answers to writes, or to the requests that `after` names. Without `after`, each possible write, such as a script, loses up to so many besides.",
+      "The fault ends after this many lost responses to writes, or to the requests that `after` names. Without `after`, each request that may write, such as a script, also loses up to this many responses.",
     ),
   as: z
     .enum(["reset", "timeout"])
@@ -61,19 +61,22 @@ const waysText = (loss: RecordedLoss): string =>
   `${loss.to === undefined ? "" : ` of ${loss.to}`}${callersText(loss)}`;
 
 /** "lose 30 % of the answers of db to app-1 after COMMIT". */
-export function describeAnswerLoss(loss: RecordedLoss): string {
+export function describeAnswerLoss(loss: RecordedLoss, noun = "response"): string {
   const { share: part = 1, times, after = "a write" } = loss;
-  if (part === 0) return `stop losing the answers${waysText(loss)}`;
+  if (part === 0) return `stop losing the ${noun}s${waysText(loss)}`;
   const amount = part === 1 ? "" : `${Number((100 * part).toFixed(2))} % of `;
-  const which = times === undefined ? "answers" : times === 1 ? "next answer" : `next ${times} answers`;
+  const which = times === undefined ? `${noun}s` : times === 1 ? `next ${noun}` : `next ${times} ${noun}s`;
   const limit = part < 1 && times !== undefined;
-  return `lose ${amount}the ${limit ? "answers" : which}${waysText(loss)} after ${after}${limit ? `, at most ${times}` : ""}`;
+  return `lose ${amount}the ${limit ? `${noun}s` : which}${waysText(loss)} after ${after}${limit ? `, at most ${times}` : ""}`;
 }
 
 function problems({ from, to, callers, after }: AnswerLoss, path: Path): Problem[] {
   if (callers === "nodes" && from !== undefined && from === to)
     return [
-      { path: [...path, "to"], message: `only a client at ${from} dials ${from}: write callers: clients` },
+      {
+        path: [...path, "to"],
+        message: `only a client at ${from} connects to ${from}: write callers: clients`,
+      },
     ];
   return after?.split("|").some((words) => words.trim() === "")
     ? [{ path: [...path, "after"], message: '"after" needs words on both sides of each |' }]
@@ -152,11 +155,11 @@ export const connectionFaults = {
   ),
   "lose-answers": row(
     answerLossSchema.describe(
-      "Requests arrive and are carried out, and their answers are lost, until everything is healed.",
+      "Requests arrive and are executed, but their responses are lost, until everything is healed.",
     ),
     {
       needs: ["system"],
-      onlyServersHave: "answers to lose",
+      onlyServersHave: "responses to lose",
       family: "link",
       commands: ["answers.lose"],
       isEnd: (loss) => loss.share === 0,
@@ -169,33 +172,34 @@ export const connectionFaults = {
           times: 1,
         }),
       },
-      describe: describeAnswerLoss,
+      // A scenario's steps are recorded in these words.
+      describe: (loss) => describeAnswerLoss(loss, "answer"),
       problems,
       storms: {
         "lose-answers": {
-          ...onCluster("Writes are carried out, and a share of their answers is lost.", planAnswerLoss),
+          ...onCluster("Writes are executed, but a share of their responses is lost.", planAnswerLoss),
           worksOnOneNode: true,
         },
       },
       menu: {
         name: "lose-answer",
-        heading: "Lose a node’s next answer",
-        keywords: "drop reply response commit retry twice",
+        heading: "Lose a node’s next response",
+        keywords: "drop reply answer commit retry twice",
         node: (node) => ({
-          title: `Lose the next answer of ${node} to a write`,
-          label: "Lose its next answer to a write",
+          title: `Lose the next response of ${node} to a write`,
+          label: "Lose its next response to a write",
           params: { to: node, times: 1 },
         }),
       },
       events: {
         "lose-answers": {
           sentence: (_, loss) => `The lab began to ${describeAnswerLoss(loss)}.`,
-          flag: (_, loss) => `lose answers${waysText(loss)}`,
+          flag: (_, loss) => `lose responses${waysText(loss)}`,
           outline: ({ id }) => ({ begins: `answers ${id}` }),
         },
         "end-answer-loss": {
-          sentence: () => "The lab stopped losing answers.",
-          flag: () => "answers pass again",
+          sentence: () => "The lab stopped losing responses.",
+          flag: () => "responses pass again",
           outline: ({ ids = [] }) => ({ ends: ids.map((id) => `answers ${id}`) }),
         },
       },

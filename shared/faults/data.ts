@@ -15,7 +15,7 @@ export const dataFaults = {
     describe: (node) => `wipe the disk of ${node}`,
     storms: {
       wipe: {
-        ...onNode("A server is killed, and starts again with an empty folder.", (node) => ({
+        ...onNode("A server is killed, and starts again with an empty data directory.", (node) => ({
           ...killFault(node),
           isLoss: true,
           end: [action("wipe", node), restart(node)],
@@ -43,12 +43,12 @@ export const dataFaults = {
       events: {
         "disk-copy": {
           sentence: (node, copy) =>
-            `The lab keeps a copy of the directory of ${node} as “${copy.label ?? "?"}”.`,
+            `The lab keeps a copy of the data directory of ${node} as “${copy.label ?? "?"}”.`,
           flag: (node) => `copy disk ${node}`,
         },
         "old-disk": {
           sentence: (node, { of }) =>
-            `The lab put an old copy of the directory of ${node} back: “${of ?? "?"}”.`,
+            `The lab restored an old copy of the data directory of ${node}: “${of ?? "?"}”.`,
           flag: (node) => `old disk ${node}`,
           movesKeys: true,
         },

@@ -5,8 +5,7 @@ import type { DetailOf } from "../events/typed.ts";
 export type DiskDetail = DetailOf<"disk">;
 
 export function diskSentence(node: string, detail: DiskDetail): string {
-  if (detail["power-cut"] === true)
-    return `The lab cut the power of ${node}: what it had not flushed is gone.`;
+  if (detail["power-cut"] === true) return `The lab cut the power of ${node}: unflushed data is lost.`;
   if (detail.heal === true) return `The lab healed the disk of ${node}.`;
   const faults = describeDiskFaults(detail);
   return `The lab broke the disk of ${node}${faults.length === 0 ? "" : `: ${faults.join("; ")}`}.`;
@@ -32,7 +31,7 @@ export function describeDamage(detail: DetailOf<"damage">): string {
     case "zero":
       return `${at("bytes")} bytes from byte ${at("offset")} on are zero`;
     case "swap":
-      return `${at("bytes")} bytes from byte ${at("offset")} and from byte ${at("other")} changed places`;
+      return `${at("bytes")} bytes from byte ${at("offset")} and from byte ${at("other")} were swapped`;
     default:
       return "some of its bytes were changed";
   }

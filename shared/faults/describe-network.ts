@@ -9,7 +9,7 @@ import type { DetailOf } from "../events/typed.ts";
 
 export function partitionSentence({ groups = [], cut = [] }: DetailOf<"partition">): string {
   const sides = groups.map((group) => group.join(", ")).join(" | ");
-  return `The lab cut the network: ${groups.length === 0 ? `${cut.length} links` : sides}.`;
+  return `The lab partitioned the network: ${groups.length === 0 ? `${cut.length} links` : sides}.`;
 }
 
 export function linkSentence({ from = "a node", to = "another", settings = {} }: DetailOf<"link">): string {

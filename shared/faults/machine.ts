@@ -51,7 +51,9 @@ const diskSchema = z.strictObject({
     .describe(
       "The next kill is a power cut: data that was not flushed is lost, and the last write may be torn.",
     ),
-  rot: count.optional().describe("Flips a bit in this many stored values. The next start finds that."),
+  rot: count
+    .optional()
+    .describe("Flips a bit in this many stored values. The next start detects the damage."),
 });
 
 const setClock = (node: NodeId, ms: number, drift: number) => action("clock", { node, offset: ms, drift });
@@ -64,7 +66,7 @@ export const machineFaults = {
         offset,
         drift: z.number().min(-1e6).max(1e6).default(0).describe("In parts per million."),
       })
-      .describe("Sets the node's wall clock wrong by this much from now on."),
+      .describe("Skews the node's wall clock by this much from now on."),
     {
       needs: [],
       family: "clock",
@@ -75,7 +77,7 @@ export const machineFaults = {
       },
       undo: ({ node }) => setClock(node, 0, 0),
       storms: {
-        clock: onNode("The wall clock of a node is wrong by up to 10 s, and drifts.", (node, draw) => ({
+        clock: onNode("The wall clock of a node is skewed by up to 10 s, and drifts.", (node, draw) => ({
           places: [`clock ${node}`],
           begin: [setClock(node, draw.between(-10_000, 10_000), draw.between(-500, 500))],
           end: [setClock(node, 0, 0)],

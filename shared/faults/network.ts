@@ -84,7 +84,7 @@ function linkFault<Setting extends keyof typeof restingSettings>(
 
 export const networkFaults = {
   partition: row(
-    partitionSchema.describe("Every link between nodes of different groups is cut, both ways."),
+    partitionSchema.describe("Every link between nodes of different groups is blocked, in both directions."),
     {
       ...cutting,
       commands: ["partition.make"],
@@ -103,7 +103,7 @@ export const networkFaults = {
       events: { partition: { sentence: (_, partition) => partitionSentence(partition) } },
     },
   ),
-  isolate: row(nodeId.describe("Cuts every link of the node, both ways."), {
+  isolate: row(nodeId.describe("Blocks every link of the node, in both directions."), {
     ...cutting,
     describe: (node) => `isolate ${node}`,
     storms: {
@@ -112,33 +112,36 @@ export const networkFaults = {
       ),
     },
   }),
-  cut: row(oneLink.describe("Cuts one link in one direction."), {
+  cut: row(oneLink.describe("Blocks one link in one direction."), {
     ...cutting,
     describe: ({ from, to }) => `cut ${from} → ${to}`,
     problems: pairProblems,
     storms: {
-      "one-way": onLinks("One link is cut in one direction.", (storm) =>
+      "one-way": onLinks("One link is blocked in one direction.", (storm) =>
         cutFault(action("cut", storm.drawLink())),
       ),
     },
   }),
-  flap: row(flapSchema.describe("Cuts and heals the links between these two nodes in turn, until a heal."), {
-    ...cutting,
-    describe: ({ from, to, up, down }) =>
-      `flap ${from} ↔ ${to}, ${formatDuration(down)} down and ${formatDuration(up)} up`,
-    problems: (flap, path) => [...pairProblems(flap, path), ...flapProblems(flap, path)],
-    storms: {
-      flap: onLinks("The link between two nodes goes down and up, every 20 to 500 ms.", (storm) => {
-        const times = { up: storm.draw.between(20, 500), down: storm.draw.between(20, 500) };
-        return cutFault(action("flap", { ...storm.drawLink(), ...times }));
-      }),
+  flap: row(
+    flapSchema.describe("Blocks and heals the links between these two nodes in turn, until a heal."),
+    {
+      ...cutting,
+      describe: ({ from, to, up, down }) =>
+        `flap ${from} ↔ ${to}, ${formatDuration(down)} down and ${formatDuration(up)} up`,
+      problems: (flap, path) => [...pairProblems(flap, path), ...flapProblems(flap, path)],
+      storms: {
+        flap: onLinks("The link between two nodes goes down and up, every 20 to 500 ms.", (storm) => {
+          const times = { up: storm.draw.between(20, 500), down: storm.draw.between(20, 500) };
+          return cutFault(action("flap", { ...storm.drawLink(), ...times }));
+        }),
+      },
     },
-  }),
+  ),
   heal: row(
     z
       .enum(["cuts", "all"])
       .describe(
-        '"cuts": every cut and flap ends. "all": link settings and rules end too, and clogged links are released.',
+        '"cuts": all partitions, blocked links and flaps end. "all": link settings and rules end too, and clogged links are released.',
       ),
     {
       needs: [],
@@ -292,7 +295,7 @@ function partitionProblems(
   for (const [index, group] of groups.entries()) {
     for (const node of group) {
       if (seen.has(node))
-        problems.push({ path: [...path, index], message: `"${node}" stands twice in the partition` });
+        problems.push({ path: [...path, index], message: `"${node}" appears twice in the partition` });
       seen.add(node);
     }
   }

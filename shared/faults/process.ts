@@ -88,7 +88,7 @@ export const processFaults = {
     describe: (node) => `resume ${node}`,
     undo: (node) => ({ name: "pause", value: node }) as const,
     offer: (node) => ({ label: `Pause ${node} again`, now: `${node} is paused again`, status: "running" }),
-    events: { resume: { sentence: (node) => `The lab let ${node} go on.` } },
+    events: { resume: { sentence: (node) => `The lab resumed ${node}.` } },
   }),
   stop: row(nodeId.describe("Asks the node to end gracefully, and waits until it has."), {
     needs: [],

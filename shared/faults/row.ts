@@ -126,5 +126,5 @@ export const isNodeSchema = (schema: z.ZodType): boolean => schema.def === nodeI
 export function nothingToDo(value: object, path: Path): Problem[] {
   const { node: _node, from: _from, to: _to, ...changes } = value as Record<string, unknown>;
   if (Object.values(changes).some((change) => change !== undefined)) return [];
-  return [{ path, message: `${describeValue(path)} changes nothing: say what is to be different` }];
+  return [{ path, message: `${describeValue(path)} changes nothing: name a setting to change` }];
 }

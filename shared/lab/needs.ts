@@ -90,7 +90,7 @@ const needingTime: readonly CommandName[] = ["merkle.differ", "snapshot.take", "
 /** Throws LabError when the command cannot work while messages are delivered by hand. */
 export function checkByHand(command: CommandName): void {
   if (needingTime.includes(command))
-    refuse("This needs messages that go by themselves: switch to real speed or slow motion first.");
+    refuse("This is not possible during delivery by hand: switch to real speed or slow motion first.");
 }
 
 /** The sentences of `checkCommand`: for the whole cluster, or those that only this node adds. */
@@ -145,7 +145,7 @@ function lackedFeature(
   const { kind, features } = backend.kind.state;
   if (feature === undefined || isAble(features, feature)) return null;
   if (feature === "system")
-    return `Only real servers have ${serverOnlyPhrases.join(", ")} and a bandwidth to limit: cut or delay the link instead.`;
+    return `Only real servers have ${serverOnlyPhrases.join(", ")} and a bandwidth to limit: block or delay the link instead.`;
   const name = describeNeed(feature);
   return backend.kind.lacking?.(subject, name) ?? `${subject} is not possible: a ${kind} has no ${name}.`;
 }

@@ -41,7 +41,7 @@ export function nodeHandlers(cluster: () => LabCluster) {
       if (network.partition !== null)
         notify(
           "info",
-          `${node} is not on any side of the partition: its links are open, so it connects the sides. Cut the network again to put it on one.`,
+          `${node} is not on any side of the partition: its links are open, so it connects the sides. Partition the network again to put it on one side.`,
         );
       offerUndo(running, "add", node);
       return { node };

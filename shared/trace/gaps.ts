@@ -64,7 +64,7 @@ export function hiddenEnd(eventLog: EventLog, { type, message, peer, at }: Recor
   if (other !== undefined) return null;
   const spot = blindSpot(eventLog, peer, isSend ? at : at - flightMs, isSend ? at + flightMs : at);
   if (spot === null) return null;
-  return spot === "before" ? `before the lab heard ${peer}` : `in a gap of ${peer}`;
+  return spot === "before" ? `before the lab connected to ${peer}` : `in a gap of ${peer}`;
 }
 
 const causes = {

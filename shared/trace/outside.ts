@@ -41,7 +41,7 @@ export function lastingList(
 }
 
 const blindReasons: ReadonlyMap<string | undefined, string> = new Map([
-  ["bypass", "nodes talk past the lab"],
+  ["bypass", "some traffic bypasses the lab"],
   ["unknown-sender", "the sender of some bytes is unknown"],
   ["messages", "the recording lacks some messages"],
   ["excerpt", "this page has only a part of the run"],

@@ -24,8 +24,8 @@ export function standstillsIn(events: readonly RecordedEvent[]): Standstill[] {
 export function describeStandstills(standstills: readonly Pick<Standstill, "ms">[]): string {
   const length = duration(standstills.reduce((sum, { ms }) => sum + ms, 0));
   return standstills.length === 1
-    ? `The lab stood still for ${length}`
-    : `The lab stood still ${standstills.length} times, for ${length} in all`;
+    ? `The lab stalled for ${length}`
+    : `The lab stalled ${standstills.length} times, for ${length} in all`;
 }
 
 /** At most one. */

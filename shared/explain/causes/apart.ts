@@ -50,7 +50,7 @@ export function faultBetween(
     obstacle === undefined
       ? null
       : { ...claiming(words, ...obstacle.claims, ...more), event: obstacle.event };
-  if (fault?.kind === "partition") return blame("The network was cut between them");
+  if (fault?.kind === "partition") return blame("A partition separated them");
   if (fault?.kind === "down" || fault?.kind === "paused")
     return blame(`${fault.node} was ${fault.kind} when ${first.node} could have told it`);
   const link = `from ${first.node} to ${second.node}`;
@@ -60,7 +60,7 @@ export function faultBetween(
     is(news, { node: first.node, peer: second.node, request: requestCarried(first) }),
     { kind: "unarrived", send: news.id, before: second.id },
   ];
-  if (!isLost) return blame(`The link ${link} held the message up`, ...unheard);
+  if (!isLost) return blame(`The link ${link} delayed the message`, ...unheard);
   const fate = detailOf(lost, "lost").reason === "rule" ? "dropped" : "lost";
   return {
     ...claiming(`The message ${link} was ${fate}`, { kind: "dropped", send: news.id }, ...unheard),

@@ -194,7 +194,7 @@ function linkClause(event: RecordedEvent, subjects: readonly Subject[]): string 
 function partitionClause(fault: Band, asked: string, subjects: readonly Subject[]): string | null {
   if (fault.kind !== "partition") return null;
   const nodes = fault.groups.flat();
-  if (nodes.length === 2) return `the link between ${listed(nodes.toSorted(naturalOrder))} was cut`;
+  if (nodes.length === 2) return `the link between ${listed(nodes.toSorted(naturalOrder))} was blocked`;
   const side = fault.shape === "one-way" ? (fault.groups[0] ?? null) : smallerSide(fault.groups);
   if (side !== null && side.length <= nodesNamedMax)
     return were(side, fault.shape === "one-way" ? "cut off in one direction" : "cut off");
@@ -212,7 +212,7 @@ function partitionClause(fault: Band, asked: string, subjects: readonly Subject[
     .flatMap((ends) => ends.filter((end) => end !== node));
   const isWhole = needed.length === 0 || (node === asked && unreached.length <= nodesNamedMax);
   const apart = [...new Set(isWhole ? unreached : wanted)];
-  if (apart.length === 0) return "the network was cut";
+  if (apart.length === 0) return "the network was partitioned";
   return `${node} was cut off from ${apart.length > nodesNamedMax ? `${apart.length} nodes` : nodeList(apart)}`;
 }
 
@@ -246,6 +246,6 @@ function fateClause(eventLog: EventLog, event: RecordedEvent, hasSend: boolean):
   if (refusal !== undefined) return refusal;
   if (type === "lost") return `the message from ${node} to ${peer} was lost`;
   if (type === "send") return `the message from ${node} to ${peer} did not arrive`;
-  if (!hasSend) return `${node} did not answer`;
-  return `the message from ${peer} to ${node} was still on its way`;
+  if (!hasSend) return `${node} did not respond`;
+  return `the message from ${peer} to ${node} was still in flight`;
 }

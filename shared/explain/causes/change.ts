@@ -92,7 +92,7 @@ function aboutMessage(inquiry: Inquiry, change: Change, result: ChangedResult): 
     const unarrived: Claim = { kind: "unarrived", send: hit.id, before: last.id };
     const { error, answered = [] } = detailOf(last, "reply");
     if (error !== undefined && answered.length > 0 && hit.request === last.request) {
-      const text = `This message does not arrive in time, and only ${listed(answered.toSorted())} ${answered.length === 1 ? "has" : "have"} answered when the request fails.`;
+      const text = `This message does not arrive in time, and only ${listed(answered.toSorted())} ${answered.length === 1 ? "has" : "have"} responded when the request fails.`;
       return [say(claiming(text, unarrived, is(last, { has: { error, answered } })), hit, last)];
     }
     const fate = arrival === undefined ? "without this message" : "before the late message arrives";

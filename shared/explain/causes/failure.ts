@@ -32,7 +32,7 @@ const recorded = (event: RecordedEvent) => is(event, { node: event.node, name: e
 
 /** What became of a call that got no answer. */
 function fateOfCall(eventLog: EventLog, call: Span, served: Span | undefined): string {
-  if (served === undefined) return "No answer came, and the file has no span of the other side.";
+  if (served === undefined) return "No response arrived, and the file has no span of the called service.";
   const none = describeNoAnswer(call);
   if (served.end === null) return `${none}, but ${describeSpan(eventLog, served)} has begun.`;
   const late = served.end.at - call.end!.at;
@@ -60,7 +60,7 @@ export function explainFailure(inquiry: Inquiry, event: RecordedEvent): Draft {
   const first =
     origin === span
       ? `It failed${said(event) || " without a message"}`
-      : `The first failure below it was that of ${describeSpan(eventLog, origin)}${said(origin.end!)}`;
+      : `The first failure among its child spans was that of ${describeSpan(eventLog, origin)}${said(origin.end!)}`;
   const events = [origin.start, ...chain.map(({ end }) => end), served?.start, served?.end].filter(
     (each) => each != null,
   );

@@ -35,7 +35,7 @@ export function describeVersions(
   if (copies.some(({ versions }) => dots.every((dot) => versions.some((version) => version.dot === dot))))
     return `${cause} Now ${key} holds both values.`;
   if (!dots.every((dot) => newest.includes(dot))) return cause;
-  return `${cause} ${partition === null ? "When the copies meet" : "After healing"}, ${key} will hold both values.`;
+  return `${cause} ${partition === null ? "When the replicas synchronise" : "After healing"}, ${key} will hold both values.`;
 }
 
 /** Empty where the order of the events explains the versions too, or the client sent no context. */

@@ -180,7 +180,7 @@ function nounOf(eventLog: EventLog, event: RecordedEvent): string {
   if (!seesInside) return `“${words?.(eventLog, event, Infinity) ?? name}” at ${node}`;
   if (name === "request" && key !== undefined) return `the ${op} of ${key} at ${node}`;
   if (name === "stored" && key !== undefined) return `the storing of ${key} at ${node}`;
-  return `the ${name === "reply" ? "answer" : "event"} at ${node}`;
+  return `the ${name === "reply" ? "response" : "event"} at ${node}`;
 }
 
 /** Inside a sentence of the lab, the words of others are quoted. */
@@ -253,7 +253,7 @@ function noPath(
   const unknownTo = (event: RecordedEvent, observer: RecordedEvent): Sentence => {
     if (event.type === "lost") return remark("No node can see the loss of a message.");
     const edge = order.cone(observer.id).get(event.node)?.lastPast ?? null;
-    const since = eventLog.wholeFrom === null && !isJoined(eventLog) ? "" : " in this part of the session";
+    const since = eventLog.wholeFrom === null && !isJoined(eventLog) ? "" : " in this part of the recording";
     const [who, whose] = [laneName(eventLog, observer.node), laneName(eventLog, event.node)];
     // The checker knows only the order by all messages.
     const first = eventLog.lane(event.node)[edge === null ? 0 : placeOf(eventLog, edge) + 1]!;

@@ -16,7 +16,7 @@ export const questionTitles = {
   "lost write": "Why was the write lost?",
   "stale read": "Why is this read stale?",
   "failed request": "Why did this request fail?",
-  "waiting request": "Why is there no answer yet?",
+  "waiting request": "Why is there no response yet?",
   "failed run": "Why did the run fail?",
   suspicion: "Why does it believe that?",
   "lost message": "Why was it lost?",

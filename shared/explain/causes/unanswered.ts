@@ -39,7 +39,7 @@ export function describeInterruption(
     obstacleSentences(inquiry, outageOf(inquiry.eventLog, node, end, end)),
   );
   const answer = claimedCause(inquiry.eventLog, sentences, began).map(({ words, claims }) =>
-    claiming(`${words.slice(0, -1)}, so the client got no answer.`, ...claims, {
+    claiming(`${words.slice(0, -1)}, so the client got no response.`, ...claims, {
       kind: "none",
       of: { node, name: "reply", request },
       after: began.id,
@@ -72,14 +72,12 @@ export function explainUnanswered(
       return { question: `Why did “${title}” fail?`, answer: [inquiry.tell(end)], sentences };
   }
   if (cause === undefined) return null;
-  const outcome = status === "pending" ? "is still waiting" : "got no answer";
+  const outcome = status === "pending" ? "is still waiting" : "got no response";
   const late = events
     .filter((each) => isReply(each) && fieldOf(each, "ok") === true)
-    .map((reply) =>
-      claiming(`${node} carried the request out all the same.`, is(reply, { node, has: { ok: true } })),
-    );
+    .map((reply) => claiming(`${node} executed the request anyway.`, is(reply, { node, has: { ok: true } })));
   return {
-    question: `Why did “${title}” get no answer?`,
+    question: `Why did “${title}” get no response?`,
     answer: [claiming(`${cause.words.slice(0, -1)}, so the client ${outcome}.`, ...cause.claims), ...late],
     sentences: inquiry.inTime([...faults, ...events.map((each) => inquiry.tell(each))]),
   };

@@ -318,14 +318,14 @@ export function silenceOf(
     return back.length === 0 ? [] : [...delayOf(inquiry, question, arrival, waitMs), ...back];
   }
   if (blindSpot(eventLog, node, arrival.at, needed.at) !== null)
-    return [remark(`The recording does not show whether ${node} answered ${question.name}.`)];
+    return [remark(`The recording does not show whether ${node} responded to ${question.name}.`)];
   const silence: Claim = {
     kind: "none",
     of: { ...answers, node, type: "send", peer: question.node },
     after: arrival.id,
     before: needed.id,
   };
-  const words = `${node} received ${question.name} from ${question.node}, but did not answer in time.`;
+  const words = `${node} received ${question.name} from ${question.node}, but did not respond in time.`;
   return [
     say(claiming(words, { kind: "arrived", send: question.id, before: needed.id }, silence), arrival),
     ...delayOf(inquiry, question, arrival, waitMs),

@@ -152,7 +152,7 @@ function explainOrigin(inquiry: Inquiry, write: Write, reply: RecordedEvent): Dr
   );
   const way = [eventLog.event(write.request ?? 0) ?? [], copies, reply].flat();
   return {
-    question: `Where did the answer to the read of ${reply.key} at ${reply.node} come from?`,
+    question: `Where did the result of the read of ${reply.key} at ${reply.node} come from?`,
     answer: [
       claiming(firstStored(write, reply.key!), { kind: "reached", cause: write.stored, effect: reply.id }),
     ],

@@ -25,7 +25,7 @@ function limitsIn({ events }: Recording): BlindSpot[] {
   return notices.flatMap(({ name, at, detail = {} }, index): BlindSpot | [] => {
     const { what, kind, isOver } = detail;
     const ever = { to: Infinity, what: "messages" };
-    if (kind === "bypass") return { ...ever, from: -Infinity, why: "nodes talk past the lab" };
+    if (kind === "bypass") return { ...ever, from: -Infinity, why: "some traffic bypasses the lab" };
     if (kind === "unknown-sender")
       return { ...ever, from: at - searchMs, why: unknownSender, isUnknownSender: true };
     if (name !== "limited" || isOver === true || typeof what !== "string") return [];

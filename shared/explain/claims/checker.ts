@@ -46,7 +46,10 @@ export class ClaimChecker {
     const recording = this.#recording;
     switch (claim.kind) {
       case "is":
-        return unless(match(recording, this.#event(claim.event), claim) === "yes", "the event is not so");
+        return unless(
+          match(recording, this.#event(claim.event), claim) === "yes",
+          "the event does not match",
+        );
       case "dropped": {
         const losses = recording.ends(this.#event(claim.send), "lost");
         const isIt = ({ detail }: RecordedEvent) =>
@@ -63,12 +66,12 @@ export class ClaimChecker {
       case "cut": {
         const isCut = (by: number[]) => (claim.by === undefined ? by.length > 0 : by.includes(claim.by));
         const changes = changesOfLink(recording, claim.from, claim.to);
-        return unless(lasts(changes, isCut, ...this.#ends(claim)), "that link was not cut then");
+        return unless(lasts(changes, isCut, ...this.#ends(claim)), "that link was not blocked then");
       }
       case "uncut": {
         const changes = changesOfLink(recording, claim.from, claim.to);
         const holds = lasts(changes, (by) => by.length === 0, ...this.#ends(claim));
-        return unless(holds, "that link was cut then");
+        return unless(holds, "that link was blocked then");
       }
       case "down":
       case "paused":
@@ -80,7 +83,7 @@ export class ClaimChecker {
       case "order": {
         const events = claim.events.map((id) => this.#event(id));
         const holds = events.slice(1).every((event, index) => inTimeOrder(events[index]!, event) < 0);
-        return unless(holds, "the order was another");
+        return unless(holds, "the order was different");
       }
       case "reached":
         return unless(this.#hasChain(claim), "no chain of messages leads there");

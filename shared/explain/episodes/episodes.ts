@@ -107,7 +107,7 @@ export class Episodes {
     if (listed !== undefined) return listed;
     const row = withInnerRows(this.outline.rows).find((each) => each.id === id);
     if (row === undefined)
-      throw badInput(`This session has no episode "${id}": choose a row of its outline.`);
+      throw badInput(`This recording has no episode "${id}": choose a row of its outline.`);
     return this.#ofRow(row, false);
   }
 

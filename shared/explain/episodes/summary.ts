@@ -73,7 +73,7 @@ export function describeCounts(eventLog: EventLog, outline: Outline): string {
     requests === 0
       ? "No request was sent."
       : `${withCommas(failed)} of ${counted(requests, "request")} failed.`;
-  return found.length === 0 ? failures : `The session had ${listed(found)}. ${failures}`;
+  return found.length === 0 ? failures : `The recording has ${listed(found)}. ${failures}`;
 }
 
 interface Act {

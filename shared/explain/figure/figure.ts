@@ -17,7 +17,7 @@ function describeBar(operation: Operation, topic: Topic, { anomaly }: CounterExa
   const { f, outcome, output, isFinal } = operation;
   const call = describeCall(operation);
   const { answer = "" } = describeAnswer(operation, topic);
-  if (answer.length > answerLettersMax) return `${call}: a long answer (see the list)`;
+  if (answer.length > answerLettersMax) return `${call}: a long result (see the list)`;
   const hasOtherSteps = anomaly?.kind === "unexpected" && anomaly.key === null;
   if (!hasSteps(operation) || f === "send" || outcome !== "ok" || hasOtherSteps) return `${call}: ${answer}`;
   return output === null ? call : `${isFinal ? "final " : ""}${answer}`;
@@ -31,7 +31,7 @@ function laneName({ process, node }: Operation, operations: History): string {
 }
 
 const describeFailure = (failure: Operation): string =>
-  `${subjectOf(failure)} was recorded as ${failure.outcome === "fail" ? "failed" : "changing nothing"}. If it had an effect, that explains the answer.`;
+  `${subjectOf(failure)} was recorded as ${failure.outcome === "fail" ? "failed" : "changing nothing"}. If it had an effect, that explains the result.`;
 
 /** Undefined when the proof has no operations. */
 export function proofFigure(checker: string, example: CounterExample | undefined): ProofFigure | undefined {

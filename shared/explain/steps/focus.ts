@@ -204,5 +204,5 @@ export function focusOn(example: CounterExample, history: History): Focus {
 
 export function describeFocus({ topic, lastRight }: Focus): string {
   const steps = isEverything(topic) ? "the steps" : `the steps that name ${describeTopic(topic)}`;
-  return `These are ${steps} ${lastRight === undefined ? "in the time of the violation" : "since the last right answer"}`;
+  return `These are ${steps} ${lastRight === undefined ? "during the violation" : "since the last correct result"}`;
 }

@@ -129,7 +129,7 @@ function splitAnswer({ answer = "", ...step }: Candidate, reply: number): Candid
   const back = { from: to, to: from, ...(lost && { lost: "message" as const }) };
   return [
     { ...step, arrow: { from, to } },
-    { ...common, text: `answer to ${step.text}`, answer, arrow: back, arrival: reply },
+    { ...common, text: `response to ${step.text}`, answer, arrow: back, arrival: reply },
   ];
 }
 

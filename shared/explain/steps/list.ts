@@ -151,11 +151,12 @@ const otherFinalReads = (operations: readonly TracedOperation[], focus: Focus): 
   operations.filter(({ operation }) => operation.isFinal && isOfOtherKeys(operation, focus));
 
 function describeWhole({ topic }: Focus, folded: readonly TracedOperation[]): string {
-  const rule = "These are all steps of this small run. Only start-up, repeats, and idle or long logs fold.";
+  const rule =
+    "These are all steps of this small run. Only start-up, repeats, and idle or long logs are folded.";
   if (folded.length === 0) return rule;
   return folded.every(({ operation }) => operation.isFinal)
-    ? `${rule} So do the final reads of other keys.`
-    : `${rule} So do the operations on other keys that overlap none on ${describeTopic(topic)}.`;
+    ? `${rule} So are the final reads of other keys.`
+    : `${rule} So are the operations on other keys that overlap no operation on ${describeTopic(topic)}.`;
 }
 
 /** All steps of a run, with those of some operations `folded`. */

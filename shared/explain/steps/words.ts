@@ -97,7 +97,7 @@ export function stepText(step: Step): string {
     fields && `(${fields})`,
     answer && `⇒ ${answer}`,
     arrow?.lost && `[${arrow.lost} lost]`,
-    verdict === "last right" && "[the last right answer]",
+    verdict === "last right" && "[the last correct result]",
     client && `[by ${client}]`,
   ]
     .filter(Boolean)

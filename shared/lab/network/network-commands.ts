@@ -18,13 +18,14 @@ export function networkHandlers(cluster: () => LabCluster) {
       const act = network.undoable(() => network.makePartition(params));
       const texts = isFirst
         ? { label: "Heal the partition", now: "the partition is healed" }
-        : { label: "Bring back the partition before", now: "the partition before is back" };
+        : { label: "Restore the previous partition", now: "the previous partition is restored" };
       if (act !== null) undo.push({ ...texts, ...act });
     },
     "partition.heal": ({ all }) => {
       const { network, undo } = cluster();
       const act = network.undoable(() => network.heal(all ?? false));
-      if (act !== null) undo.push({ label: "Cut the links again", now: "the links are cut again", ...act });
+      if (act !== null)
+        undo.push({ label: "Block the links again", now: "the links are blocked again", ...act });
     },
     "rule.end": ({ name }) => {
       const { network } = cluster();

@@ -40,8 +40,8 @@ export function planPartition(nodes: readonly string[], request: PartitionReques
   if (plan.cut.length > 0) return plan;
   throw badInput(
     request.kind === "custom" || request.kind === "isolate"
-      ? "This partition cuts nothing: its sides must be different nodes."
-      : `A partition of the kind "${request.kind}" cuts nothing among ${nodes.length} nodes: add nodes or choose another.`,
+      ? "This partition blocks no link: its sides must be different nodes."
+      : `A partition of the kind "${request.kind}" blocks no link among ${nodes.length} nodes: add nodes or choose another.`,
   );
 }
 

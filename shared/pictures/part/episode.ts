@@ -142,7 +142,9 @@ export function episodeSource(
   };
   const leftOut = [
     ...whole.keys.map((key) => `The diagram follows the key ${key}.`),
-    ...(dropped === 0 ? [] : [`Left out for lack of room: ${counted(dropped, "more event")} of this time.`]),
+    ...(dropped === 0
+      ? []
+      : [`Left out for lack of room: ${counted(dropped, "more event")} in this period.`]),
     ...leftOutSentences(eventLog, {}, []),
   ];
   const acts = eventLog.lab.filter(({ at }) => from <= at && at <= to);

@@ -20,7 +20,7 @@ function kindOf({ op, name, request, key }: RecordedEvent): string {
   if (op === "consensus") return "Raft's own messages";
   return request !== undefined && key !== undefined
     ? "detours of requests"
-    : "the cluster's start and upkeep";
+    : "the cluster's start and maintenance";
 }
 
 function conditionsOf(eventLog: EventLog, part: SessionPart): string[] {
@@ -50,7 +50,7 @@ export function leftOutSentences(
   );
   if (folded > 0) kinds.unshift(`the lab's own demonstration writes (${counted(folded)})`);
   return [
-    ...(conditions.length === 0 ? [] : [`Only a part of the session is shown: ${conditions.join(", ")}.`]),
+    ...(conditions.length === 0 ? [] : [`Only a part of the recording is shown: ${conditions.join(", ")}.`]),
     ...(kinds.length === 0 ? [] : [`Left out: ${kinds.join(", ")}.`]),
     ...(seesInside ? [] : ["Roles are samples of what each node believes.", coneCaveat(eventLog)]),
   ];
@@ -59,8 +59,8 @@ export function leftOutSentences(
 const notFitting = (count: number): string =>
   `${count.toLocaleString("en")} more ${count === 1 ? "event does" : "events do"} not fit`;
 
-export const cutSentence = (count: number): string => `The diagram is cut here: ${notFitting(count)}.`;
+export const cutSentence = (count: number): string => `The diagram is truncated here: ${notFitting(count)}.`;
 
 /** For the person who exports. */
 export const cutWarning = (count: number): string =>
-  `The diagram is cut: ${notFitting(count)}. Export a shorter time, one key or one request.`;
+  `The diagram is truncated: ${notFitting(count)}. Export a shorter time, one key or one request.`;

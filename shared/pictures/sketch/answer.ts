@@ -101,7 +101,7 @@ function describeClocks(
   const [a, b] = pair.map((item) => stampText(sketch, stamps.get(item)!, clocks));
   const both = `${nameOf(pair[0]!)} has ${a}, and ${nameOf(pair[1]!)} has ${b}`;
   if (clocks === "vector")
-    return `Vector clocks: ${both}. ${isOrdered ? "No entry of the first is larger." : "Each is larger in some entry."}`;
+    return `Vector clocks: ${both}. ${isOrdered ? "No entry of the first clock is greater than in the second." : "Each clock is greater than the other in some entry."}`;
   const tells = isOrdered
     ? "That agrees with the order, but does not prove it."
     : a === b

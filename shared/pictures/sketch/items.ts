@@ -182,15 +182,15 @@ class Course {
     const isIt = (send: Pick<Send, "text" | "name">) =>
       namesOf(send).some((each) => each === name || each === written);
     const open = this.#underWay.filter(({ send }) => isIt(send)).map(({ copy }) => copy.to.word);
-    if (open.length > 0) return `${called(name)} is only under way to ${listed(open)}.`;
+    if (open.length > 0) return `${called(name)} is only in flight to ${listed(open)}.`;
     const later = this.#read.find((each) => each.line > line && each.kind === "message" && isIt(each));
     if (later !== undefined)
       return `${called(name)} cannot arrive before it is sent in line ${later.line}. Move this line below that one.`;
     const earlier = this.items.findLast((item) => item.kind === "send" && isIt(item));
     if (earlier !== undefined)
-      return `${called(name)} of line ${earlier.line} is not under way any more. A message stays under way if its line ends with "...", and it arrives once.`;
+      return `${called(name)} of line ${earlier.line} is not in flight any more. A message stays in flight if its line ends with "...", and it arrives once.`;
     const names = this.#underWay.flatMap(({ send }) => namesOf(send));
-    return `No message "${name}" is under way${guessed(name, names)}`;
+    return `No message "${name}" is in flight${guessed(name, names)}`;
   }
 }
 

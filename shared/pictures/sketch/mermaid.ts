@@ -107,9 +107,7 @@ function keywordOf(line: string): Statement[] | null {
   if (looks.test(line)) return [];
   if (word === "title") return [{ kind: "setting", name: "title", text: line.slice(first.length).trim() }];
   if (word === "destroy")
-    return [
-      remark(`"destroy" is skipped. To end the lane, write "${second} crashes" behind its last event.`),
-    ];
+    return [remark(`"destroy" is skipped. To end the lane, write "${second} crashes" after its last event.`)];
   const sentence = blocks.get(word);
   return sentence === undefined
     ? null

@@ -122,7 +122,7 @@ function withoutColon(line: string): Statement {
   const kind = behind ?? before;
   if (kind !== undefined && lane !== "") return { kind, lane, text: "" };
   if (settings.some((each) => each === first.toLowerCase()))
-    return mistake(`A colon is missing behind "${first}".`);
+    return mistake(`A colon is missing after "${first}".`);
   const sentence = splitAt(line, / (sends|receives)(?= |$)/i);
   if (sentence !== null) return endOf(...sentence);
   const intended = last.length > 4 ? suggestion(last, ["crashes", "restarts"]) : "";
@@ -135,7 +135,7 @@ function withoutColon(line: string): Statement {
 function endOf(lane: string, rest: string, verb: string): Statement {
   const [object, written] = splitAt(rest, /(?<=^| )as(?= |$)(?!.* as )/i) ?? [rest];
   const name = written && unquoted(written.replace(dots, ""));
-  if (name === "") return mistake('The name of the event is missing behind "as".');
+  if (name === "") return mistake('The name of the event is missing after "as".');
   if (unquoted(lane) === "") return mistake(`The name of a lane is missing before "${verb.trim()}".`);
   if (/receives/i.test(verb)) return { kind: "receipt", lane: unquoted(lane), text: unquoted(object), name };
   const [text, receivers] = splitAt(object, /(?<=^| )to (?!.* to )/i) ?? ["", ""];

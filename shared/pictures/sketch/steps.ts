@@ -54,5 +54,5 @@ function describeSend(send: Send, step: readonly Item[]): string {
   if (lost.length > 0) return `${sent}. It never reaches ${listed(lost, "or")}.`;
   return step.some((item) => item.kind === "receive" && item.send === send)
     ? `${sent}.`
-    : `${sent}. It is still under way.`;
+    : `${sent}. It is still in flight.`;
 }

@@ -41,7 +41,7 @@ export function barsOf(
     const bar = { ...client, request, asked, from: asked.x, value: asked.value, quorum: null };
     if (unanswered.has(request)) {
       const end = faults.find(({ event }) => event === unanswered.get(request)!.id) ?? endOf(asked);
-      const result = (end?.from ?? Infinity) < asked.x ? "too late" : "no answer";
+      const result = (end?.from ?? Infinity) < asked.x ? "too late" : "no response";
       const text = `${label}: ${result}`;
       return [
         {
@@ -60,7 +60,7 @@ export function barsOf(
       if (awaited !== undefined)
         return [{ ...bar, to: null, answered: null, outcome: "open", text: `${label}: ${awaited}`, awaited }];
       const isDown = end?.kind === "down";
-      const result = end === undefined ? "under way" : isDown ? "no answer" : "answer not recorded";
+      const result = end === undefined ? "in flight" : isDown ? "no response" : "response not recorded";
       const text = `${label}: ${result}`;
       return [
         { ...bar, to: end?.from ?? null, answered: null, outcome: isDown ? "failed" : "open", text, result },

@@ -15,12 +15,12 @@ export type Down = Extract<Band, { kind: "down" }>;
 
 const downLabels: Readonly<Record<string, string>> = {
   failed: "crashed",
-  "leave failed": "leave failed: data not handed over",
+  "leave failed": "leave failed: data not transferred",
 };
 
 const actLabels: Readonly<Record<string, string>> = {
   wipe: "disk wiped",
-  "old-disk": "old disk put back",
+  "old-disk": "old disk restored",
   damage: "file damaged",
   "node-removed": "removed",
 };

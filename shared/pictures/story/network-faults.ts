@@ -38,7 +38,7 @@ export function partitionFaults(eventLog: EventLog, band: PartitionBand, until: 
     const fault = {
       kind: "partition",
       event: from.id,
-      text: open.length === 0 ? "network cut" : `network cut, but ${linksLabel(open)} open`,
+      text: open.length === 0 ? "partition" : `partition, but ${linksLabel(open)} open`,
       groups: band.groups,
       cut: band.cut.filter((link) => !open.includes(link)),
       sides: sidesLabel({ ...band, kind: band.shape }),

@@ -1,5 +1,4 @@
 /** The words for how many replicas stood behind the answer to a request. */
-import { plural } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { beginsStrong } from "../../trace/clients/requests.ts";
 import { detailOf } from "../../events/typed.ts";
@@ -11,12 +10,12 @@ export function quorumLabel(request: RecordedEvent, reply: RecordedEvent): strin
   if (beginsStrong(request)) return ok === true && request.op !== "get" ? "committed" : null;
   if (owners.length === 0 || answered.length === 0) return null;
   // The replicas that respond to a read need not have the value that it returns.
-  const isRead = request.op === "get";
+  const verb = request.op === "get" ? "responded" : "acknowledged";
   // "2 of 2 copies" would hide that the key has further owners.
   if (ok === true && options?.["n"] === answered.length)
-    return `${isRead ? `${answered.length} responded` : plural(answered.length, "copy", "copies")}, asked with N ${answered.length}`;
+    return `${answered.length} ${verb}, with N = ${answered.length}`;
   // The key may have got more owners while the request was under way.
   const count = answered.length > owners.length ? answered.length : `${answered.length} of ${owners.length}`;
   // A failed write may have copies whose acknowledgements were lost.
-  return `${count} ${isRead ? "responded" : ok === true ? "copies" : "answered"}`;
+  return `${count} ${verb}`;
 }

@@ -219,7 +219,7 @@ function withLoss(
   if (lost.length === 0) return fault;
   return {
     ...fault,
-    note: held.length === 1 ? "the only copy is gone" : `the only copy of ${lost.at(-1)!.text} is gone`,
+    note: held.length === 1 ? "the only replica is gone" : `the only replica of ${lost.at(-1)!.text} is gone`,
   };
 }
 

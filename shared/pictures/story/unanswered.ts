@@ -54,7 +54,7 @@ export function unansweredOf(eventLog: EventLog, { keys, isStrong, events, from,
       keys.length > 1,
       shortenerOf(eventLog),
     );
-    const text = asked !== undefined && asked.at < act.at ? "client gives up" : `${words}: no answer`;
+    const text = asked !== undefined && asked.at < act.at ? "client gives up" : `${words}: no response`;
     signs.push({ fault: { kind: "act", event: act.id, node: node as NodeId, text }, begin: act, end: act });
   }
   return { signs, byRequest };

@@ -54,7 +54,7 @@ function endingOf(eventLog: EventLog, span: Span): string | null {
   const caller = name.length > callerMax ? "its caller" : name;
   return span.end !== null && span.end.at > call.end!.at
     ? `done anyway, after ${caller} gave up`
-    : `done, but ${caller} ${mayBeAnswered(call) ? "gave up" : "got no answer"}`;
+    : `done, but ${caller} ${mayBeAnswered(call) ? "gave up" : "got no response"}`;
 }
 
 /** Whether a span only passes on the failure of one below it, in the same words. */

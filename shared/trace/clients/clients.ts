@@ -22,5 +22,5 @@ export const withOutcome =
   (requestText: (request: RecordedEvent) => string, outcomeText: (reply: RecordedEvent) => string) =>
   (eventLog: EventLog, event: RecordedEvent): string => {
     const { asked, reply } = operationOf(eventLog, event);
-    return `${asked ? requestText(asked) : "reply"}: ${reply ? outcomeText(reply) : "no answer"}`;
+    return `${asked ? requestText(asked) : "reply"}: ${reply ? outcomeText(reply) : "no response"}`;
   };

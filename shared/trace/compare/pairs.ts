@@ -38,7 +38,7 @@ export const pairs: readonly Pair[] = [
     opensWith: "answers",
     title: "One partition: strong against eventual",
     about:
-      "Two guests book one room on both sides of a cut. One store refuses on the small side, the other accepts both.",
+      "Two guests book one room on both sides of a partition. One store refuses on the small side, the other accepts both.",
     left: { title: "Strong", scenario: "26-one-partition-strong", seed: 1 },
     right: { title: "Eventual", scenario: "26-one-partition", seed: 1 },
   },
@@ -54,7 +54,7 @@ export const pairs: readonly Pair[] = [
     id: "causal-eventual",
     title: "One partition: causal against eventual",
     about:
-      "A guest checks her booking across the cut. One store asks her to wait, the other shows a free room.",
+      "A guest checks her booking across the partition. One store asks her to wait, the other shows a free room.",
     left: { title: "Causal", scenario: "26-one-partition-causal", seed: 1 },
     right: { title: "Eventual", scenario: "26-one-partition", seed: 1 },
   },
@@ -62,7 +62,7 @@ export const pairs: readonly Pair[] = [
     id: "seeds",
     title: "Two seeds",
     about:
-      "The same scenario twice. A read races with a copy on a jittery link, and chance decides what the client sees.",
+      "The same scenario twice. A read races with replication on a jittery link, and chance decides what the client sees.",
     left: { title: "Seed 1", scenario: "10-reads-that-race", seed: 1 },
     right: { title: "Seed 2", scenario: "10-reads-that-race", seed: 2 },
   },

@@ -25,7 +25,7 @@ export function obstacleOf({ from, to }: Link, isReceiverUp: boolean, isCut: boo
   if (!isCut) return null;
   return {
     reason: "blocked",
-    sentence: `The link from ${from} to ${to} is cut: heal it, or drop the message.`,
+    sentence: `The link from ${from} to ${to} is blocked: heal it, or drop the message.`,
   };
 }
 

@@ -60,17 +60,17 @@ export const concerns = (fault: Fault, node: string): boolean =>
   "node" in fault ? fault.node === node : linksOf(fault).some((link) => link.split(">").includes(node));
 
 function partitionLabel({ kind, groups, cut }: ModelPartition): string {
-  if (kind === "majorities-ring") return "each node sees another majority";
+  if (kind === "majorities-ring") return "overlapping majorities";
   const sides = groups.filter((side) => side.length > 0);
   const [first = [], ...rest] = sides;
-  if (rest.length === 0) return `${linksLabel(cut)} cut`;
+  if (rest.length === 0) return `${linksLabel(cut)} blocked`;
   if (kind === "one-way") return `${nodesLabel(first)} cannot send`;
   const all = sides.flat();
-  if (all.length === 2) return `${linksLabel(cut)} cut`;
+  if (all.length === 2) return `${linksLabel(cut)} blocked`;
   const bridges = [...new Set(all.filter((node, place) => all.indexOf(node) !== place))];
-  if (bridges.length > 0) return `cut, bridged by ${nodesLabel(bridges)}`;
+  if (bridges.length > 0) return `partition, bridged by ${nodesLabel(bridges)}`;
   const apart = smallerSide(sides);
-  if (apart === null) return `cut into ${sides.length} sides`;
+  if (apart === null) return `${sides.length}-way partition`;
   const isWhole = cut.length >= 2 * apart.length * (all.length - apart.length);
   return `${nodesLabel(apart)} ${isWhole ? "" : "partly "}cut off`;
 }

@@ -84,15 +84,15 @@ function rowsOf(
     row("requests", ({ requests }) => withCommas(requests)),
     badRow("failed", ({ failed }) => failed),
     ...groups.map((group) => partRow(group, describeShare, true)),
-    ...(inDoubt.length > 0 ? [row("of these, unknown", describeUnknown)] : []),
+    ...(inDoubt.length > 0 ? [row("outcome unknown", describeUnknown)] : []),
     ...inDoubt.map((group) => partRow(group, describeUnknown, false)),
     ...(["reads", "writes"] as const)
       .filter((kind) => columns.some((each) => each[kind] !== null))
       .flatMap((kind) => [
         row(`ok ${kind}, median`, (each) => describeMs(each[kind]?.medianMs)),
-        row(`ok ${kind}, 99 %`, (each) => describeMs(each[kind]?.p99Ms)),
+        row(`ok ${kind}, p99`, (each) => describeMs(each[kind]?.p99Ms)),
       ]),
-    row("no success for", ({ longestStallMs }) => describeMs(longestStallMs)),
+    row("longest gap between successes", ({ longestStallMs }) => describeMs(longestStallMs)),
     ...anomalyLabels
       .filter(
         ([kind]) =>
@@ -159,10 +159,10 @@ function notesOf({ alongside, after, endedAt, unavailable }: FaultImpact): strin
 }
 
 const forgotten: ImpactTable = {
-  headline: "This fault has no figures.",
+  headline: "This fault has no measurements.",
   columns: [],
   rows: [],
-  notes: ["Its time has more requests than the index of a long session keeps."],
+  notes: ["This period has more requests than the index of a long recording keeps."],
 };
 
 /** The table of a row of the outline. Null when it has none. */
@@ -189,7 +189,7 @@ export function impactTable(impact: FaultImpact): ImpactTable {
     notes: [
       ...notesOf(impact),
       ...(impact.hasGap === true
-        ? ["The recording has a gap in this time, so requests may be missing."]
+        ? ["The recording has a gap in this period, so requests may be missing."]
         : []),
       ...new Set(columns.flatMap(({ witness }) => caveats[witness])),
     ],

@@ -47,7 +47,7 @@ export const mayBeAnswered = ({ node, children }: Span): boolean =>
   children.some((child) => child.node !== node && child.end !== null && otherGuess(child.end) !== null);
 
 export const describeNoAnswer = (call: Span | undefined): string =>
-  call !== undefined && mayBeAnswered(call) ? "Probably no answer came" : "No answer came";
+  call !== undefined && mayBeAnswered(call) ? "Probably no response arrived" : "No response arrived";
 
 /** What happened, without the lane and the message. */
 export function writtenHappening(event: RecordedEvent, eventLog: EventLog): string {
@@ -84,7 +84,7 @@ export function writtenRemarks(event: RecordedEvent, eventLog: EventLog): string
     messageRemark(event, eventLog),
     isUnanswered(event) && `${describeNoAnswer(span)}.`,
     call &&
-      `Its caller ${laneName(eventLog, call.node)} ${mayBeAnswered(call) ? "probably " : ""}got no answer.`,
+      `Its caller ${laneName(eventLog, call.node)} ${mayBeAnswered(call) ? "probably " : ""}got no response.`,
   ]
     .filter(Boolean)
     .join(" ");
@@ -93,7 +93,7 @@ export function writtenRemarks(event: RecordedEvent, eventLog: EventLog): string
 export const withFullStop = (label: string): string => (/[.!?…。！？]$/.test(label) ? label : `${label}.`);
 
 export function writtenSentence(event: RecordedEvent, eventLog: EventLog): string {
-  const happening = writtenHappening(event, eventLog) || "an event without words";
+  const happening = writtenHappening(event, eventLog) || "an event without text";
   return `${laneName(eventLog, event.node)}: ${withFullStop(happening)} ${writtenRemarks(event, eventLog)}`.trimEnd();
 }
 

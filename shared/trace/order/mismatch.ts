@@ -53,7 +53,7 @@ export const withoutAbsent = (clock: VectorClock, stamp: VectorClock): VectorClo
   Object.fromEntries(Object.entries(clock).filter(([node]) => Object.hasOwn(stamp, node)));
 
 export function reused(event: RecordedEvent, counter: number, highest: number): Mismatch {
-  const sentence = `${event.node} stamped this event ${counter}, but it had already used its stamps up to ${highest}: its clock ran backwards, so two different events carry the same time.`;
+  const sentence = `${event.node} stamped this event ${counter}, but it had already used its timestamps up to ${highest}: its clock ran backwards, so two different events carry the same time.`;
   return { kind: "reused", counter, highest, sentence };
 }
 

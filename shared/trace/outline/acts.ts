@@ -152,7 +152,7 @@ function otherAct(event: RecordedEvent, node: string): Act | null {
   const { name, detail } = typed(event);
   switch (name) {
     case "cluster":
-      return detail.resumed === true ? { kind: "note", title: "Resumed from an earlier session" } : null;
+      return detail.resumed === true ? { kind: "note", title: "Resumed from an earlier recording" } : null;
     case "disk":
       return diskAct(node, detail);
     case "wipe":

@@ -278,7 +278,7 @@ export class Faults {
     const [before, life = 0] = [this.#lives.get(node), fieldOf(event, "life")];
     this.#lives.set(node, life);
     if (event.name !== "connected" || before === undefined) return;
-    if (life === before) this.add(event, { kind: "note", title: `The lab hears ${node} again` });
+    if (life === before) this.add(event, { kind: "note", title: `The lab reconnected to ${node}` });
     else this.add(event, { kind: "fault", title: `${node} restarted`, ends: [`down ${node}`], starts: node });
   }
 

@@ -98,9 +98,9 @@ function areAlike(asked: RecordedEvent, note: RecordedEvent): boolean {
 }
 
 function describeOutcome({ status, reply, givenUp }: Request, kind: RequestReader): string {
-  if (givenUp !== undefined) return isUnanswered(givenUp) ? "no answer" : keyOutcome(givenUp);
+  if (givenUp !== undefined) return isUnanswered(givenUp) ? "no response" : keyOutcome(givenUp);
   if (reply !== undefined) return kind.outcome(reply);
-  return status === "ok" ? "ok" : "no answer";
+  return status === "ok" ? "ok" : "no response";
 }
 
 const withSequel = (outcome: string, { sequel }: Request): string =>

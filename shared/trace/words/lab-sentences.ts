@@ -18,11 +18,11 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return `The lab ${detail.joined !== undefined ? "joined" : detail.resumed === true ? "resumed" : "started"} a cluster of ${(detail.nodes ?? []).length} nodes.`;
     case "exited":
       if (isSimulated) return `${node} ${detail.expected === false ? "failed" : "ended"}.`;
-      return `The process of ${node} ended${detail.signal == null ? ` with code ${detail.code ?? "unknown"}` : ` by ${detail.signal}`}${detail.expected === false ? ", which nobody had asked for" : ""}.`;
+      return `The process of ${node} ended${detail.signal == null ? ` with code ${detail.code ?? "unknown"}` : ` by ${detail.signal}`}${detail.expected === false ? ", unexpectedly" : ""}.`;
     case "node-started":
       return isSimulated ? `${node} runs.` : `The process of ${node} runs.`;
     case "connected":
-      return `The lab hears ${node} from now on.`;
+      return `The lab connected to ${node}.`;
     case "disconnected":
       return `The lab lost its connection to ${node}, which may still run.`;
     case "gap": {
@@ -30,7 +30,7 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return `The recording lacks ${events == null ? "some events" : plural(events, "event")} of ${node}.`;
     }
     case "lease-ended":
-      return `The faults of ${node} ended by themselves, because it did not hear the lab.`;
+      return `The faults of ${node} ended by themselves, because it lost contact with the lab.`;
     case "stood-still":
       return `${describeStandstills([{ ms: detail.ms ?? 0 }])}.`;
     case "property-broken":
@@ -59,9 +59,9 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
     case "request-sent":
       return `The lab asked ${node} to ${detail.op ?? "use"} ${detail.key ?? "a key"}.`;
     case "request-failed":
-      return `The lab asked ${node} to ${detail.op ?? "use"} ${detail.key ?? "a key"}, and got ${detail.ms === undefined ? "an error" : "no answer"}.`;
+      return `The lab asked ${node} to ${detail.op ?? "use"} ${detail.key ?? "a key"}, and got ${detail.ms === undefined ? "an error" : "no response"}.`;
     case "request-ended": {
-      const end = detail.error === undefined ? "was answered" : `failed (${keyOutcome(event)})`;
+      const end = detail.error === undefined ? "got a response" : `failed (${keyOutcome(event)})`;
       return `The request “${sentTitle(event)}” to ${node} ${end} after ${duration(detail.ms ?? 0)}.`;
     }
     case "client-times":
@@ -76,8 +76,8 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
         : "Messages travel at real speed again.";
     case "hand-mode":
       return detail.on === true
-        ? "Delivery by hand begins: messages wait, and the nodes' timers stand still."
-        : "Delivery by hand ends: messages and timers go by themselves again.";
+        ? "Delivery by hand begins: messages wait, and the nodes' timers are paused."
+        : "Delivery by hand ends: messages and timers run automatically again.";
     case "hand-choice":
       return choiceSentence(detail);
     case "waiting":
@@ -95,7 +95,7 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
     case "hand-pass":
       return "The nodes' time begins to pass.";
     case "hand-passed":
-      return `The nodes' time stands again after ${duration(detail.ms ?? 0)}${stopReasons[detail.until ?? "limit"]}.`;
+      return `The nodes' time stops again after ${duration(detail.ms ?? 0)}${stopReasons[detail.until ?? "limit"]}.`;
     case "note":
       return detail.text ?? "A note.";
     default:
@@ -146,7 +146,7 @@ function settingsSentence(settings: DetailOf<"settings">): string {
       const value = settings[name];
       return value === undefined ? [] : `${name.toUpperCase()} ${value}`;
     }),
-    ...(places === undefined ? [] : [`${plural(places, "place")} on the ring`]),
+    ...(places === undefined ? [] : [plural(places, "virtual node")]),
   ];
   return `The lab changed the settings of ${settings.node ?? "all nodes"}, from the next start on${changes.length === 0 ? "" : `: ${changes.join(", ")}`}.`;
 }

@@ -77,20 +77,21 @@ function localSentence(event: RecordedEvent, eventLog: EventLog): string {
     case "start":
       return `${node} started${clockNote(detail.clock)}.`;
     case "recovered":
-      return `${node} read what it knew from its disk in ${duration(detail.ms ?? 0)}. ${(detail.lines ?? []).join(" ")}`.trim();
+      return `${node} loaded its state from its disk in ${duration(detail.ms ?? 0)}. ${(detail.lines ?? []).join(" ")}`.trim();
     case "present":
       return `${node} told the lab its present state, because earlier events are not recorded.`;
     case "stop":
-      return `${detail.failure ?? `${node} stopped in good order.`} ${detail.voteWarning ?? ""}`.trim();
+      return `${detail.failure ?? `${node} stopped gracefully.`} ${detail.voteWarning ?? ""}`.trim();
     case "request":
       return `${shownClient(eventLog, event) ?? "A client"} asked ${node} to ${op} ${key ?? "a key"}${valueOf(event)}${coordinated(event)}.`;
     case "reply": {
       const values = valuesFound(event);
-      if (values !== null) return `${node} answered the client: ${describeFound(key ?? "the key", values)}.`;
+      if (values !== null)
+        return `${node} responded to the client: ${describeFound(key ?? "the key", values)}.`;
       if (detail.ok === true)
-        return `${node} answered the client: ${op} ${key ?? ""} done${siblingsNote(event)}.`;
+        return `${node} responded to the client: ${op} ${key ?? ""} done${siblingsNote(event)}.`;
       const { error } = detail;
-      return `${node} answered the client: ${op} ${key ?? ""} failed${error === undefined ? "" : ` (${error.replaceAll("_", " ")})`}.`;
+      return `${node} responded to the client: ${op} ${key ?? ""} failed${error === undefined ? "" : ` (${error.replaceAll("_", " ")})`}.`;
     }
     case "stored":
       return `${node} stored ${versionText(event) ?? "a version"} for ${key ?? "a key"}.`;
@@ -116,7 +117,7 @@ function payloadSentence(message: RecordedEvent): string {
 
 function clockNote(clock: string | undefined): string {
   if (clock === "restored") return " with the clock it had stored";
-  if (clock === "lost") return " without its clock: it will use stamps again that it has used before";
+  if (clock === "lost") return " without its clock: it will reuse timestamps";
   return "";
 }
 
@@ -124,7 +125,7 @@ function coordinated(event: RecordedEvent): string {
   const { consistency, coordinator } = detailOf(event, "request");
   if (consistency === "strong") return ", with strong consistency";
   if (coordinator === undefined) return "";
-  return coordinator === event.node ? ", which it coordinates itself" : `, to be forwarded to ${coordinator}`;
+  return coordinator === event.node ? ", with itself as coordinator" : `, to be forwarded to ${coordinator}`;
 }
 
 /** The values that a client read. Null for any other event, and when the trace does not contain them. */

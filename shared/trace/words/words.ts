@@ -38,10 +38,10 @@ export const cut = (phrase: string): string => truncated(phrase, lettersMax);
 
 export function reasonOf(event: RecordedEvent): string {
   const { reason } = detailOf(event, "lost");
-  if (reason === "blocked") return "the link was cut";
+  if (reason === "blocked") return "the link was blocked";
   if (reason === "loss") return "the link drops a share of its messages";
   if (reason === "rule") return "a message rule dropped it";
   if (reason === "hand") return "it was dropped by hand";
-  if (reason === "unreachable") return "nobody answered at the other end";
-  return reason ?? "for a reason nobody recorded";
+  if (reason === "unreachable") return "the receiver was unreachable";
+  return reason ?? "no reason was recorded";
 }

@@ -82,7 +82,7 @@ export const animation: Scene = {
     await page.getByRole("button", { name: "Heal the network" }).click();
     await sees("Repair: cart to nodes 1, 2, 5");
     await sees(/Repaired by/);
-    await pictureOf(page).getByText("under way").first().waitFor({ state: "detached" });
+    await pictureOf(page).getByText("in flight").first().waitFor({ state: "detached" });
     await hold("Repair", 5);
 
     save("lab", animated(frames, steps.indexOf("Conflict")));

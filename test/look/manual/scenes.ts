@@ -188,7 +188,7 @@ const register: Scene = {
   size: [1200, 720],
   async play({ page, lab, take }) {
     await lab.call("data.put", { node: "node-1", key: "x", value: "red" });
-    await pictureOf(page).getByText("under way").first().waitFor({ state: "detached" });
+    await pictureOf(page).getByText("in flight").first().waitFor({ state: "detached" });
     await lab.call("node.kill", { node: "node-1" });
     await lab.call("data.get", { node: "node-3", key: "x" });
     await labelOf(page, "read: red").first().waitFor();

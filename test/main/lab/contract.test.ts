@@ -89,7 +89,7 @@ describe.each(Object.keys(subjects))("a %s lab", (kind) => {
       lab.call("links.set", { links: [link], settings }),
     ];
     for (const answer of await Promise.all(asked.map(refusal)))
-      expect(answer).toMatch(/^refused: Only real servers have .*: cut or delay the link instead\.$/);
+      expect(answer).toMatch(/^refused: Only real servers have .*: block or delay the link instead\.$/);
     expect((await lab.state()).links.filter((each) => each.settings.blocked)).toEqual([]);
   });
 

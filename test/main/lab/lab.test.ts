@@ -274,7 +274,7 @@ describe("a cluster of three real nodes", () => {
     );
     expect(arrived).toEqual([]);
     await lab.call("partition.heal", {});
-    expect(await lab.call("undo", {})).toMatchObject({ undone: "Cut the links again" });
+    expect(await lab.call("undo", {})).toMatchObject({ undone: "Block the links again" });
     expect((await lab.state()).partition).toMatchObject({
       kind: "isolate",
       groups: [["node-3"], ["node-1", "node-2"]],

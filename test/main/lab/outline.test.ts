@@ -38,7 +38,7 @@ it("tells what the user did and saw, and the lab's index tells the same", async 
       "node-1 cut off",
       "write seat = sold, W 1, at node-1: ok",
       "node-1 paused",
-      "read seat, at node-1: no answer",
+      "read seat, at node-1: no response",
       "node-1 killed",
       "Disk of node-1 wiped",
       "An acknowledged write is lost: seat = sold",

@@ -34,7 +34,7 @@ it("explains a stale read and a refused write, finds paths, and walks the table"
     .waitFor();
   await button("Why is this read stale?").click();
   await explanation().getByText("The two quorums have no replica in common.").waitFor();
-  await explanation().getByRole("button", { name: "The lab cut the network" }).waitFor();
+  await explanation().getByRole("button", { name: "The lab partitioned the network" }).waitFor();
   const axe = new Axe(real);
   await axe.look("explanation", '[data-part="inspector"]');
 
@@ -67,7 +67,7 @@ it("explains a stale read and a refused write, finds paths, and walks the table"
 
   await outlineRow(page, "write door").click();
   await page.keyboard.press("y");
-  await explanation().getByRole("button", { name: "The lab cut the network" }).waitFor();
+  await explanation().getByRole("button", { name: "The lab partitioned the network" }).waitFor();
 
   expect([...axe.found, ...real.complaints]).toEqual([]);
 });

@@ -67,9 +67,7 @@ describe("the lab bar", () => {
 
     await real.openView("keys");
     await page.getByRole("region", { name: "Keys" }).getByRole("button", { name: /^cart/ }).last().click();
-    await inspector()
-      .getByText("“milk” and “eggs” are in conflict. The network was cut between them")
-      .waitFor();
+    await inspector().getByText("“milk” and “eggs” are in conflict. A partition separated them").waitFor();
     await expect
       .poll(() => inspector().getByRole("listitem").allTextContents())
       .toEqual(["node-1milk{node-1: 2}", "node-2milk{node-1: 2}", "node-3eggs{node-1: 1, node-3: 1}"]);

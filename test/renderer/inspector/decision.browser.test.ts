@@ -52,10 +52,10 @@ it("follows the steps, with its numbers and its label, and offers each decision 
   // Both writes get their answers, and two nodes get eggs.
   await real.button("Deliver all").click();
   await panel().getByText("4 of 4").waitFor();
-  await says("node-3 answers ok");
+  await says("node-3 responds ok");
   await real.button("Next decision").click();
   await panel().getByText("1 of 4").waitFor();
-  await panel().getByText("node-3 answers ok").waitFor({ state: "detached" });
+  await panel().getByText("node-3 responds ok").waitFor({ state: "detached" });
 });
 
 it("stands once in the inspector of its mark, and whole in Present", async () => {

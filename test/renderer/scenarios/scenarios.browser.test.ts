@@ -139,7 +139,7 @@ describe("scenarios in the window", () => {
     expect(complaints).toEqual([]);
     await outcome().getByRole("listitem").filter({ hasText: "d ∥ e" }).getByText("Why?").click();
     await page.getByRole("heading", { name: "Why does this hold: d ∥ e" }).waitFor();
-    await page.getByRole("button", { name: "C did something by itself" }).waitFor();
+    await page.getByRole("button", { name: "C recorded a local event" }).waitFor();
   });
 
   it("shows the answer when the end of the recording is reached, and runs again with another seed", async () => {

@@ -26,7 +26,7 @@ it.skipIf(isBrowserMissing())("break it, see why, export it", () =>
     await page.getByRole("treeitem", { name: "Conflict in cart" }).click();
     await page
       .getByRole("treeitem", { selected: true })
-      .getByText(/network was cut/)
+      .getByText(/A partition separated them/)
       .first()
       .waitFor();
     const table = page.getByRole("treeitem", { selected: true }).getByRole("table");
@@ -34,7 +34,7 @@ it.skipIf(isBrowserMissing())("break it, see why, export it", () =>
       .poll(() => table.getByRole("cell").allTextContents())
       .toEqual([expect.stringContaining("decisive"), "0", expect.stringMatching(/^\d$/), "1, decisive"]);
     for (const value of ["milk", "eggs"]) await writeOf(page, value).waitFor();
-    await pictureOf(page).getByText("network cut").first().waitFor();
+    await pictureOf(page).getByText("partition").first().waitFor();
 
     await button("Export this").click();
     const dialog = page.getByRole("dialog");

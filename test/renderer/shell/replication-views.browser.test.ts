@@ -54,7 +54,7 @@ describe("replication in the window", () => {
     await replica("node-1").getByText("behind, lacks").waitFor();
     await replica("node-3").getByText("green").waitFor();
     await button("Why is there a conflict here?").click();
-    await page.getByText(/^The network was cut between them, so neither/).waitFor();
+    await page.getByText(/^A partition separated them, so neither/).waitFor();
     await page.getByText("A client wrote “blue” at node-1.").waitFor();
     await button("Show the 5 events that prove it").click();
     await panel("inspector").getByRole("article", { name: "Selected event" }).waitFor();

@@ -522,7 +522,7 @@ describe("faults on the lanes", () => {
       exchange(trace, "B", "C");
     }, 2_000);
     expect(wordsIn(await paintedOn(page)).filter((text) => /^D$|removed|cut/.test(text))).toEqual([
-      "network cut",
+      "partition",
     ]);
     await page.evaluate(() => window.harness.timeline.current!.fit());
     await idle(page);

@@ -46,7 +46,7 @@ it("exports the ticked rows, a row alone as Mermaid, and a page that opens on it
 
   await openDialog("PDF…");
   const preview = dialog().getByRole("region", { name: "Preview" });
-  await preview.getByText("What came of it").waitFor();
+  await preview.getByText("Results", { exact: true }).waitFor();
   for (const name of ["Summary", conflict]) await dialog().getByRole("checkbox", { name }).press("Space");
   await preview.getByText("Select at least one row.").waitFor();
   expect(await submit().isDisabled()).toBe(true);

@@ -34,7 +34,7 @@ it("shows that the client gave up, and that the card was charged anyway", async 
       "done anyway, after shop gave up",
     ]),
   );
-  await inspector().getByText("No answer came, but “charge card” at bank was carried out").waitFor();
+  await inspector().getByText("No response arrived, but “charge card” at bank was carried out").waitFor();
   for (const view of ["cluster", "ring", "merkle"]) expect(await real.panel(view).count()).toBe(0);
 });
 

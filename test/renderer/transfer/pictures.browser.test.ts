@@ -136,7 +136,7 @@ describe("of a live cluster", () => {
       "key cart",
       "write eggs",
       "⟨1,0,0,0,2⟩",
-      "network cut",
+      "partition",
     ]);
   });
 

@@ -14,7 +14,7 @@ describe("the lab's acts on a disk in words", () => {
       { fail: { operation: "sync", nth: 2, lasts: "always" } },
       "The lab broke the disk of node-1: every flush from the 2nd on fails.",
     ],
-    ["disk", { "power-cut": true }, "The lab cut the power of node-1: what it had not flushed is gone."],
+    ["disk", { "power-cut": true }, "The lab cut the power of node-1: unflushed data is lost."],
     ["disk", { heal: true }, "The lab healed the disk of node-1."],
     [
       "damage",
@@ -26,8 +26,8 @@ describe("the lab's acts on a disk in words", () => {
       { kind: "zero", file: "log/1.log", offset: 9, bytes: 100 },
       "The lab broke log/1.log of node-1: 100 bytes from byte 9 on are zero.",
     ],
-    ["disk-copy", { label: "a" }, "The lab keeps a copy of the directory of node-1 as “a”."],
-    ["old-disk", { of: "a" }, "The lab put an old copy of the directory of node-1 back: “a”."],
+    ["disk-copy", { label: "a" }, "The lab keeps a copy of the data directory of node-1 as “a”."],
+    ["old-disk", { of: "a" }, "The lab restored an old copy of the data directory of node-1: “a”."],
     ["wipe", {}, "The lab wiped the disk of node-1."],
   ])("%s %j", (name, detail, sentence) => {
     expect(faultSentence(lab(name, detail))).toBe(sentence);

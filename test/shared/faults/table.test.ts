@@ -14,7 +14,7 @@ const generalFilesWith = (words: RegExp): string[] =>
     .filter((file) => words.test(readFileSync(join(root, file), "utf8")));
 
 it.each([
-  ["lose-answers", /los[et]-?answer|answers?[-.]?los[est]|answers to lose|(?<!\.)kind === "answers"/i],
+  ["lose-answers", /los[et]-?answer|answers?[-.]?los[est]|responses to lose|(?<!\.)kind === "answers"/i],
   [
     "reset",
     /(link|fault|network)\.reset|(case|name [!=]==|event,) "reset"|reset: \{ from|resetConnections|connections to reset[,.]/,

@@ -162,5 +162,5 @@ test("a fault that ends at the left edge says that it has ended", async () => {
   );
   const column = story.columns.find(({ x }) => x === story.faults[0]!.to)!;
   const scene = sceneOf({ ...given, view: { kind: "held", column, offset: -0.3, zoom: 3 } });
-  expect(wordsOf(scene)).toContain("network cut (ended)");
+  expect(wordsOf(scene)).toContain("partition (ended)");
 });

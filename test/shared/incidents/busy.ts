@@ -54,7 +54,7 @@ export const busyIncidents: readonly BusyIncident[] = [
   {
     ...election,
     name: "the lead is transferred",
-    says: /: The leader node-. handed over to node-., because a transfer was requested\./,
+    says: /: The leader node-. transferred its leadership to node-., because a transfer was requested\./,
     blames: ["transfer"],
     decides: "stepped-down, vote-granted",
     steps: ({ follower }) => [fault("transfer", command("raft.transfer", { node: follower }))],
@@ -105,7 +105,7 @@ export const busyIncidents: readonly BusyIncident[] = [
   {
     ...election,
     name: "the leader loses its vote",
-    says: /handed over to node-., because it was not among the requested voters\./,
+    says: /transferred its leadership to node-., because it was not among the requested voters\./,
     blames: ["voters"],
     steps: ({ leader }) => [fault("voters", command("raft.voters", { nodes: nodesBut(leader) }))],
   },

@@ -15,13 +15,13 @@ const byChance: readonly RegExp[] = [
   /\b\d[\d.,]* (µs|ms|s)\b/g,
   /\d\d:\d\d:\d\d\.\d+/g,
   /(?<=term )\d+/g,
-  new RegExp(`${nodes}(?= answered the read| voted for it| had stored it in the Raft log)`, "g"),
+  new RegExp(`${nodes}(?= responded to the read| voted for it| had stored it in the Raft log)`, "g"),
   new RegExp(
-    `(?<=read was answered by |write was acknowledged by |The leader )${nodes}(?=[,.]| committed)`,
+    `(?<=read was served by |write was acknowledged by |The leader )${nodes}(?=[,.]| committed)`,
     "g",
   ),
   new RegExp(
-    `${nodes} stored the write( before the client was answered, and ${nodes} afterwards)?(?=\\.$)`,
+    `${nodes} stored the write( before the response to the client, and ${nodes} afterwards)?(?=\\.$)`,
     "g",
   ),
 ];

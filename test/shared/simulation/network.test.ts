@@ -136,7 +136,7 @@ describe("a cut", () => {
       ["partition", 2],
     ]);
     expect(tell(lab, 1)).toEqual(["m1"]);
-    expect(lab.act({ name: "partition", value: { groups: [[A], [A, B, C]] } })).toMatch(/cuts nothing/);
+    expect(lab.act({ name: "partition", value: { groups: [[A], [A, B, C]] } })).toMatch(/blocks no link/);
   });
 });
 

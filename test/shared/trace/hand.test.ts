@@ -63,9 +63,9 @@ describe("an eventual request", () => {
     await choose("duplicate", "REPLICATE", "node-3");
     await choose("deliver", "REPLICATE", "node-2");
     expect(row()).toMatchObject({ status: "pending", outcome: "waits" });
-    expect(bar()).toBe("write eggs: waits, 1 of W = 2 copies");
+    expect(bar()).toBe("write eggs: waits, 1 of W = 2 acks");
     expect(why()).toMatchInlineSnapshot(
-      `"The message from node-1 to node-3 is held back by hand, and the message from node-2 to node-1 is held back by hand. node-1 has counted 1 of W = 2 copies: its own."`,
+      `"The message from node-1 to node-3 is held back by hand, and the message from node-2 to node-1 is held back by hand. node-1 has counted 1 of W = 2 acks: its own."`,
     );
     await deliver("REPLICATE_ACK");
     await choose("drop", "REPLICATE");
@@ -93,10 +93,10 @@ describe("an eventual request", () => {
     const { act, choose, bar, why, log, row } = await byHand();
     await act("data.put", eggs);
     for (const to of ["node-2", "node-3"]) await choose("drop", "REPLICATE", to);
-    expect(bar()).toBe("write eggs: waits, 1 of W = 2 copies; time must pass");
+    expect(bar()).toBe("write eggs: waits, 1 of W = 2 acks; time must pass");
     await act("hand.passTime", {});
     expect(why()).toMatchInlineSnapshot(
-      `"The messages from node-1 to node-2 and node-3 were dropped by hand. Only node-1 answered in time, which was not a quorum. node-1 stored the write all the same, so later reads may see it."`,
+      `"The messages from node-1 to node-2 and node-3 were dropped by hand. Only node-1 responded in time, which was not a quorum. node-1 stored the write anyway, so later reads may see it."`,
     );
     expect(passedMs(log(), row().at, log().last)).toBeLessThan(10_000);
   });
@@ -112,8 +112,8 @@ describe("an eventual request", () => {
     expect(bars).toMatchInlineSnapshot(`
       [
         "read: waits, forwarded to node-2",
-        "read: waits, 1 of R = 2 answers",
-        "read: waits, 1 of R = 2 answers",
+        "read: waits, 1 of R = 2 responses",
+        "read: waits, 1 of R = 2 responses",
         "read: waits for the result from node-2",
       ]
     `);
@@ -151,10 +151,10 @@ describe("an eventual request", () => {
     expect(row().title).toBe("read cart, causal, at node-3");
     await choose("drop", "READ", "node-1");
     await deliver("READ", "READ_REPLY");
-    expect(bar()).toMatchInlineSnapshot(`"read: waits for an answer as new as its session; time must pass"`);
+    expect(bar()).toMatchInlineSnapshot(`"read: waits for its session's writes; time must pass"`);
     for (let left = 40; left > 0 && row().status === "pending"; left--) await act("hand.passTime", {});
     expect(why()).toMatchInlineSnapshot(
-      `"The messages from node-1 to node-2 and node-3 were held back by hand. No replica that answered had all the writes that the client had already seen."`,
+      `"The messages from node-1 to node-2 and node-3 were held back by hand. No replica that responded had all the writes that the client had already seen."`,
     );
   });
 
@@ -191,8 +191,8 @@ it("a strong request names its stage, and election timers stand", async () => {
   expect([...bars, bar()].map((text) => text.replace(leader!.node, "L"))).toMatchInlineSnapshot(`
     [
       "write eggs: waits for the leader L",
-      "write eggs: waits, 1 of 2 copies for a majority",
-      "write eggs: waits, 1 of 2 copies for a majority",
+      "write eggs: waits, 1 of 2 acks for a majority",
+      "write eggs: waits, 1 of 2 acks for a majority",
       "write eggs: waits to hear of the commit",
       "read: waits for a round of heartbeats; time must pass",
       "read: waits for a leader; time must pass",
@@ -235,11 +235,11 @@ it("a request to the register names its round", async () => {
     settings: { writeBack: false },
   });
   await act("data.put", eggs);
-  expect(bar()).toBe("write eggs: waits, 1 of 2 answers in round 1");
+  expect(bar()).toBe("write eggs: waits, 1 of 2 responses in round 1");
   await deliver("READ", "READ", "READ_REPLY", "READ_REPLY");
-  expect(bar()).toBe("write eggs: waits, 1 of 2 copies in round 2");
+  expect(bar()).toBe("write eggs: waits, 1 of 2 acks in round 2");
   expect(why()).toMatchInlineSnapshot(
-    `"The messages from node-1 to node-2 and node-3 are held back by hand. In round 2, node-1 writes. It has 1 of the 2 copies that make a majority."`,
+    `"The messages from node-1 to node-2 and node-3 are held back by hand. In round 2, node-1 writes. It has 1 of the 2 acks that make a majority."`,
   );
   for (const node of ["node-1", "node-3"]) {
     await act("data.get", { node, key });

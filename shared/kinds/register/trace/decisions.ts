@@ -46,7 +46,7 @@ function comparedAnswers(answers: readonly Answer[], isHighest: (answer: Answer)
         isDecisive: answer.counter > 0 && isHighest(answer),
       })),
     }));
-  return { title: "tags in the answers", columns: tagColumns.map((name) => ({ name })), rows };
+  return { title: "tags in the responses", columns: tagColumns.map((name) => ({ name })), rows };
 }
 
 function readWording(action: string, answers: readonly Answer[], highest: Version): Wording {
@@ -56,7 +56,7 @@ function readWording(action: string, answers: readonly Answer[], highest: Versio
     reason:
       counter === 0
         ? `${nodesHave(answers.map(({ node }) => node))} nothing`
-        : `the tag ${tagText(highest)} is the highest in the answers of ${answerers(answers)}`,
+        : `the tag ${tagText(highest)} is the highest in the responses of ${answerers(answers)}`,
     compared: comparedAnswers(answers, (each) => each.counter === counter && each.writer === writer),
     ends: "request",
   };
@@ -81,7 +81,7 @@ function wordingOf(decided: Decided, { op }: RecordedEvent): Wording {
       const { answers, chosen } = decided;
       return {
         action: `gives ${valueText(chosen)} the tag ${tagText(chosen)}`,
-        reason: `the highest counter in the answers of ${answerers(answers)} is ${chosen.counter - 1}`,
+        reason: `the highest counter in the responses of ${answerers(answers)} is ${chosen.counter - 1}`,
         compared: comparedAnswers(answers, ({ counter }) => counter === chosen.counter - 1),
         ends: "request",
       };
@@ -111,14 +111,14 @@ function wordingOf(decided: Decided, { op }: RecordedEvent): Wording {
       };
     case "majority-missed":
       return {
-        action: `gives up the ${request}`,
-        reason: `its time is up, and it counts only ${listedNodes(decided.answered)}, which is not a majority`,
+        action: `abandons the ${request}`,
+        reason: `it has timed out, and counts only ${listedNodes(decided.answered)}, which is not a majority`,
         ends: "request",
       };
     case "round-repeated":
       return {
         action: decided.round === "read" ? "asks again" : "sends the value again",
-        reason: `it has no majority yet, and no answer from ${listedNodes(decided.silent)}`,
+        reason: `it has no majority yet, and no response from ${listedNodes(decided.silent)}`,
       };
   }
 }

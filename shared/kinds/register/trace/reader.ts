@@ -16,10 +16,10 @@ function needOf(eventLog: EventLog, { began, events }: OpenRequest): Need {
   );
   const { nodes = eventLog.lanes } = detailOf(firstOfLab(eventLog), "cluster");
   const [have, needed] = [answered.size + 1, Math.floor(nodes.length / 2) + 1];
-  const [round, noun] = isWriting ? [2, "copies"] : [1, "answers"];
+  const [round, noun] = isWriting ? [2, "acks"] : [1, "responses"];
   const task = isWriting
     ? began.op === "get"
-      ? "writes back what it found"
+      ? "writes back the value that it read"
       : "writes"
     : "asks for the newest version";
   return {

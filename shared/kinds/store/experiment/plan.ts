@@ -44,7 +44,7 @@ interface Session {
 
 const notesMax = 12;
 const byHand =
-  "Messages were delivered by hand, and other settings would send other messages: use a session or scenario without delivery by hand.";
+  "Messages were delivered by hand, and other settings would send other messages: use a recording or scenario without delivery by hand.";
 const ownCode = "An experiment does not run your own modules: use a cluster without them.";
 
 function assertStore(cluster: { readonly kind?: string | undefined }): void {
@@ -55,7 +55,7 @@ function assertStore(cluster: { readonly kind?: string | undefined }): void {
 /** Throws LabError or ScenarioError with the reason why it cannot be played. */
 export function* planSession({ name, source, pages, note }: Session): Work<Planned> {
   const hand = new HandEvents(true, experimentLimits.requests);
-  const shorter = "record a shorter session, or one with a lighter load";
+  const shorter = "make a shorter recording, or one with a lighter load";
   for (const page of pages) {
     assertStore(detailOf(hand.add(page).cluster, "cluster"));
     if (source?.kind === "scenario")
@@ -65,7 +65,7 @@ export function* planSession({ name, source, pages, note }: Session): Work<Plann
   }
   if (hand.cluster === null)
     throw badInput(
-      "This session does not say what was done to a cluster: use one that the lab has recorded.",
+      "This recording does not say what was done to a cluster: use one that the lab has recorded.",
     );
   if (hand.kept.some((event) => detailOf(event, "hand-mode").on === true)) throw badInput(byHand);
   const { parts, notes } = sessionParts(hand, { name }, false);
@@ -75,7 +75,9 @@ export function* planSession({ name, source, pages, note }: Session): Work<Plann
   const timed = parts.timed.map((step) => ({ ...step, isLoad: isRequest(step.actions[0]!) }));
   const requests = timed.filter(({ isLoad }) => isLoad).length;
   if (requests === 0)
-    throw badInput("This session has no requests to compare: start the load or write a key, and try again.");
+    throw badInput(
+      "This recording has no requests to compare: start the load or write a key, and try again.",
+    );
   assertFewEnough(requests, shorter);
   const skipped = events.reduce((sum, event) => sum + (detailOf(event, "load-skipped").count ?? 0), 0);
   const general = [
@@ -86,7 +88,7 @@ export function* planSession({ name, source, pages, note }: Session): Work<Plann
     timed.some(({ at }, index) => (timed[index + 1] ?? events.at(-1)!).at - at > pauseMsMax) &&
       `Pauses without a request or a fault are shortened to ${duration(pauseMsMax)}.`,
     events.some((event) => event.name === "raft-role") &&
-      "Faults hit the same nodes as in the session, but another node may be the Raft leader then.",
+      "Faults hit the same nodes as in the recording, but another node may be the Raft leader then.",
   ].filter((each) => typeof each === "string");
   const scenario = { name, rarePaths: false, cluster, label: {}, expect: [], ...timetable(timed, events) };
   const planned = yield* planScenario(scenario, usualSeed, [...general, ...notes]);
@@ -142,7 +144,7 @@ export function* planScenario(
 const leftOutOf = (scenario: Scenario, actions: readonly Action[]): string[] =>
   [
     actions.some(({ name, value }) => name === "pace" && value !== "real") &&
-      "Slow motion is left out: messages and time-outs run at real speed.",
+      "Slow motion is left out: messages and timeouts run at real speed.",
     actions.some(({ name }) => name === "transfer" || name === "voters") &&
       'Orders to Raft, such as "transfer", are counted as further requests.',
     scenario.expect.length > 0 && "The scenario's expectations are not checked.",

@@ -75,11 +75,11 @@ function quorumNeed(eventLog: EventLog, request: OpenRequest, { node, name, op }
   if (name === "REPLICATE" && !isWriting)
     return {
       label: "waits for read repair",
-      sentence: `${node} answers only when enough owners have stored what it found.`,
+      sentence: `${node} responds only when enough owners have stored the result of the read.`,
     };
   const [letter, noun, answer] = isWriting
-    ? (["w", "copies", "REPLICATE_ACK"] as const)
-    : (["r", "answers", "READ_REPLY"] as const);
+    ? (["w", "acks", "REPLICATE_ACK"] as const)
+    : (["r", "responses", "READ_REPLY"] as const);
   const needed = number(options?.[letter]) ?? detailOf(firstOfLab(eventLog), "cluster")[letter] ?? 0;
   const counted = countedBy(eventLog, request, node, answer);
   if (counted.length < needed) {
@@ -94,8 +94,8 @@ function quorumNeed(eventLog: EventLog, request: OpenRequest, { node, name, op }
   }
   if (!isWriting && options?.["consistency"] === "causal")
     return {
-      label: "waits for an answer as new as its session",
-      sentence: `The answers so far lack a write that the client's session has seen. ${node} asks again after a while.`,
+      label: "waits for its session's writes",
+      sentence: `The responses so far lack a write that the client's session has seen. ${node} retries after a while.`,
     };
   // While the ring changes, new owners must answer too, and one that is being refilled does not count.
   return { label: `waits for more ${noun}`, sentence: `${node} waits for the ${noun} of further owners.` };

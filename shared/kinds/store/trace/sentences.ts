@@ -23,7 +23,7 @@ function localSentence(event: RecordedEvent, eventLog: EventLog): string | null 
     case "reducer":
       return `${node} carried out a call of ${detail.module ?? "?"}.${detail.reducer ?? "?"}${callEnd(detail)}.`;
     case "leave-progress":
-      return `${node} is leaving: ${detail.unsent ?? 0} of its ${detail.keys ?? 0} keys are still to be handed over.`;
+      return `${node} is leaving: ${detail.unsent ?? 0} of its ${detail.keys ?? 0} keys are still to be transferred.`;
     case "stored": {
       const stored = version(detail.dot);
       return `${node} stored ${stored === null ? "a version of" : `${stored} for`} ${key ?? "a key"}${siblingsNote(event)}.`;
@@ -36,22 +36,22 @@ function localSentence(event: RecordedEvent, eventLog: EventLog): string | null 
     }
     case "discarded": {
       const { value } = detail;
-      return `${node} threw away ${value === undefined ? (version(detail.dot) ?? "a version") : `“${value}”`} of ${key ?? "a key"}: it lost to ${version(detail.by) ?? "another"} under last write wins.`;
+      return `${node} discarded ${value === undefined ? (version(detail.dot) ?? "a version") : `“${value}”`} of ${key ?? "a key"}: it lost to ${version(detail.by) ?? "another"} under last write wins.`;
     }
     case "overtaken":
       return `${node} dropped versions of ${key ?? "a key"} that had been replaced elsewhere.`;
     case "hints-passed":
-      return `${node} leaves, and gave ${detail.to ?? "another node"} ${keysOf(detail)} that it had kept for ${detail.target ?? "an owner"}.`;
+      return `${node} is leaving, and passed to ${detail.to ?? "another node"} the hints for ${keysOf(detail)} that it had kept for ${detail.target ?? "an owner"}.`;
     case "tree-mismatch":
       return `${node} builds its Merkle trees again: they did not match the stored data of ${keysOf(detail)}.`;
     case "repeated":
-      return `${node} had carried out this request before, under the same token, and did not repeat it.`;
+      return `${node} had executed this request before, with the same idempotency token, and did not repeat it.`;
     case "hint-kept":
-      return `${node} keeps a write of ${key ?? "a key"} for ${detail.target ?? "an owner"}, which it cannot reach.`;
+      return `${node} keeps a write of ${key ?? "a key"} as a hint for ${detail.target ?? "an owner"}, which it cannot reach.`;
     case "hints-delivered":
-      return `${node} brought ${detail.target ?? "an owner"} ${keysOf(detail)} that it had kept for it.`;
+      return `${node} delivered its hints for ${keysOf(detail)} to ${detail.target ?? "an owner"}.`;
     case "hints-dropped":
-      return `${node} gave up ${keysOf(detail)} kept for ${detail.target ?? "an owner"}: ${detail.reason ?? "no reason given"}.`;
+      return `${node} dropped the hints for ${keysOf(detail)} that it had kept for ${detail.target ?? "an owner"}: ${detail.reason ?? "no reason given"}.`;
     case "handover":
       return `${node} took over ${keysOf(detail)} from ${detail.from ?? "another node"}.`;
     case "exchange":
@@ -59,29 +59,29 @@ function localSentence(event: RecordedEvent, eventLog: EventLog): string | null 
     case "exchange-ended":
       return `${node} has compared its keys with ${detail.peer ?? "another node"}: ${exchangeEnd(detail)}.`;
     case "move":
-      return `The ring moves for ${detail.about ?? "a node"} (${detail.kind ?? "a change"}): ${node} is ${detail.phase ?? "on the way"}.`;
+      return `The ring changes for ${detail.about ?? "a node"} (${detail.kind ?? "a change"}): ${node} ${detail.phase === "given up" ? "has abandoned the change" : `is ${detail.phase ?? "taking part"}`}.`;
     case "reaped":
-      return `${node} forgot the tombstones of ${keysOf(detail)}: every member had agreed.`;
+      return `${node} purged the tombstones of ${keysOf(detail)}: every member had agreed.`;
     case "cleaned-up":
-      return `${node} cleaned up ${keysOf(detail)}: it is not an owner, and all owners have confirmed their copies.`;
+      return `${node} cleaned up ${keysOf(detail)}: it is not an owner, and all owners have confirmed their replicas.`;
     case "new-actor":
       return `${node} writes as ${detail.name ?? "a new actor"} where it may have cleaned up its own earlier writes.`;
     case "pruned":
-      return `${node} took ${(detail.nodes ?? []).join(", ")} out of its clocks: they left for good.`;
+      return `${node} pruned ${(detail.nodes ?? []).join(", ")} from its clocks: they left permanently.`;
     case "may-be-lost":
       return `The ring goes on without ${(detail.nodes ?? []).join(" and ")}: writes that only they had are lost.`;
     case "start-decision":
       return describeStart(detail, node);
     case "old-data":
-      return `${node} was away for longer than deletions are remembered: its ${detail.keys ?? 0} old keys are ${detail.became ?? "set aside"}.`;
+      return `${node} was away for longer than tombstones are kept: its ${detail.keys ?? 0} old keys are ${detail.became ?? "set aside"}.`;
     case "renamed":
-      return `${node} had lost its memory, so its write of ${key ?? "a key"} counts as one of a new writer.`;
+      return `${node} had lost its state, so its write of ${key ?? "a key"} has a new actor name.`;
     case "member":
       return `${node} now believes ${detail.about ?? "a node"} is ${detail.status ?? "changed"} (incarnation ${detail.incarnation ?? 0}).`;
     case "refute":
-      return `${node} heard itself called ${detail.was ?? "dead"} and raised its incarnation to ${detail.incarnation ?? 0}.`;
+      return `${node} refuted that it is ${detail.was ?? "dead"}, and raised its incarnation to ${detail.incarnation ?? 0}.`;
     case "event":
-      return `${node} did something by itself: ${said(detail)}.`;
+      return `${node} recorded a local event: ${said(detail)}.`;
     case "broadcast":
       return `${node} broadcast ${said(detail)} (${detail.order ?? "in some order"}).`;
     case "held":
@@ -106,7 +106,11 @@ const keysOf = ({ keys = [] }: { readonly keys?: readonly string[] }): string =>
   keys.length === 1 ? `the key ${keys[0]!}` : `${keys.length} keys`;
 
 const exchangeEnd = ({ outcome, keys = [] }: DetailOf<"exchange-ended">): string =>
-  outcome === "repaired" ? `${plural(keys.length, "key")} repaired` : (outcome ?? "over");
+  outcome === "repaired"
+    ? `${plural(keys.length, "key")} repaired`
+    : outcome === "given up"
+      ? "abandoned"
+      : (outcome ?? "over");
 
 const said = (detail: { readonly text?: string }) => `“${detail.text ?? "?"}”`;
 

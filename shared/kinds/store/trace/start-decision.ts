@@ -37,8 +37,8 @@ export function describeStart(
   const how =
     reasons.length === 0 ? "with outdated data" : listed(reasons.map((reason) => causes[reason] ?? reason));
   const needs = [
-    ...(needsNewName ? ["a new name for its writes"] : []),
-    ...(needsRefill ? ["a refill before it answers reads"] : []),
+    ...(needsNewName ? ["a new actor name"] : []),
+    ...(needsRefill ? ["a resync before it serves reads"] : []),
   ];
   const consequence = needs.length === 0 ? "" : `, which calls for ${listed(needs)}`;
   const outcome = isPurgeAssumed && oldKeys === "set aside" ? assumedPurge : (outcomes[oldKeys] ?? "");

@@ -84,7 +84,7 @@ export class Continuation {
     const step = wanted ?? length;
     const repetition = demonstration.upTo(Math.min(step, length));
     if (step > length)
-      throw badInput(`There is no step ${step}: this session has ${plural(length, "step")}.`);
+      throw badInput(`There is no step ${step}: this recording has ${plural(length, "step")}.`);
     const report = (begun: number): void => {
       if (work.ending !== null) throw work.ending;
       work.progress = { step: begun, of: step };

@@ -35,7 +35,7 @@ export function nodeFacts(eventLog: EventLog, at: TimeMs | null): Fact[] {
       about: `the state of ${node}`,
       value: [isDown(status) ? "down" : status],
     })),
-    { about: "the links that the partition cuts", value: model.partition?.cut.toSorted() ?? [] },
+    { about: "the links that the partition blocks", value: model.partition?.cut.toSorted() ?? [] },
     ...(repeatingOf(clusterIn(eventLog).kind)?.factsOf(model) ?? []),
     ...[...keys].flatMap((key) => keyFacts(eventLog, key, at)),
   ];
@@ -47,7 +47,7 @@ function keyFacts(eventLog: EventLog, key: Key, at: TimeMs | null): Fact[] {
     dots.map((dot) => described(contentOf(versions, dot))).sort();
   return [
     ...Array.from(versions.stored, ([node, stored]) => ({
-      about: `the copy of ${key} on ${node}`,
+      about: `the replica of ${key} on ${node}`,
       value: contents(stored.at(-1)?.versions.map(({ dot }) => dot) ?? []),
     })),
     ...versions.hints.map(({ holder, target, dots }) => ({
@@ -86,7 +86,7 @@ export function answerFacts({ all }: EventLog): Fact[] {
       const reply = detailOf(replies.get(`${node} ${request}`), "reply");
       const found = op === "get" ? (reply.values ?? reply.digests ?? []).map(quoted).sort() : [];
       return {
-        about: `the answer to ${name}${index === 0 ? "" : ` (number ${index + 1})`}`,
+        about: `the response to ${name}${index === 0 ? "" : ` (number ${index + 1})`}`,
         value: reply.ok === true ? ["ok", ...found] : reply.error === undefined ? [] : [reply.error],
       };
     }),

@@ -78,10 +78,10 @@ function entriesOf(stories: readonly Story[]): Entry[] {
     ),
     ...entry(
       ({ stubs }) => stubs.some(({ fate }) => fate === "under way"),
-      "message still under way",
+      "message still in flight",
       ...arrow([em * 0.3, em * 0.3]),
     ),
-    ...entry(({ bars }) => bars.length > 0, "at the top: a request, until its answer", {
+    ...entry(({ bars }) => bars.length > 0, "at the top: a request, until its response", {
       ...bar,
       fill: "value-old-soft",
       stroke: "value-old",
@@ -91,7 +91,7 @@ function entriesOf(stories: readonly Story[]): Entry[] {
       ...bar,
       fill: "value-old-soft",
     }),
-    ...entry(({ spans }) => spans.some(({ isCall }) => isCall === true), "call that waits for its answer", {
+    ...entry(({ spans }) => spans.some(({ isCall }) => isCall === true), "call that waits for its response", {
       ...bar,
       stroke: "text-2",
       width: thin * 0.8,
@@ -105,7 +105,7 @@ function entriesOf(stories: readonly Story[]): Entry[] {
     }),
     ...entry(showsValues, "colours tell values apart", ...swatches),
     ...entry(({ roles }) => roles.some(({ isLeader }) => isLeader), "leader", line("consensus", em * 0.18)),
-    ...entry(({ faults }) => faults.some(({ kind }) => kind === "partition"), "network cut", {
+    ...entry(({ faults }) => faults.some(({ kind }) => kind === "partition"), "partition", {
       kind: "path",
       points: zigzag(-reach, reach, 0, em * 0.45),
       stroke: "cut",

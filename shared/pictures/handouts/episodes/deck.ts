@@ -61,7 +61,7 @@ export function episodeDeck(choice: Choice): EpisodeDeck {
       writeConditions(column, episodes);
       writeActs(column, episodes, actsMax);
     }),
-    slideOf(summaryId, "What came of it", (column) => {
+    slideOf(summaryId, "Results", (column) => {
       writeOutcome(column, choice, (index) => `slide ${index + 3}`, { saysWhy: false, namedMax });
       writeConditions(column, episodes);
     }),

@@ -171,7 +171,7 @@ function summaryPage(choice: Choice, newColumn: () => Column, next: number): Col
     writeConditions(column, episodes);
     column.write("heading", "What was done");
     writeActs(column, episodes, acts);
-    column.write("heading", "What came of it");
+    column.write("heading", "Results");
     writeOutcome(column, choice, (index) => `page ${index + next}`, detail);
     writeTerms(column, episodes);
     return column;

@@ -218,7 +218,10 @@ export function fittingDiagram(
 ): Block {
   if (!isLoaded(inquiry, episode)) {
     const notice = new Column(width, measure);
-    notice.write("quiet", "The window has not loaded this time. The export has its diagram and its cause.");
+    notice.write(
+      "quiet",
+      "The window has not loaded this part of the recording. The export has its diagram and its cause.",
+    );
     return notice;
   }
   const draw = ({ events, zoom = 1 }: Attempt) => {

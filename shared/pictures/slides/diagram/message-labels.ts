@@ -77,7 +77,7 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
       queryName(send) ?? (written || fullName?.(send) || ofText || answer || text?.(send) || usual.label);
     if ("fate" in part && part.hasArrived === true) return { label: name };
     if ("fate" in part && part.cause?.kind === "down" && part.receivers.join() === part.cause.node) {
-      const fate = part.events[0]!.type === "lost" ? "is down" : "stops before it answers";
+      const fate = part.events[0]!.type === "lost" ? "is down" : "stops before it responds";
       return { label: `${quotedName(name)}: ${part.cause.node} ${fate}`, isNamed: true };
     }
     // The cut explains its crosses.

@@ -46,7 +46,7 @@ const isBridged = (cut: readonly string[], nodes: readonly string[]): boolean =>
 export function faultWords(fault: DrawnFault, all: readonly DrawnFault[], eventLog: EventLog): string | null {
   const { lanes } = eventLog;
   if (fault.kind === "partition")
-    return isBridged(fault.cut, lanes) ? `cut: ${cutLinksLabel(fault.cut, lanes)}` : null;
+    return isBridged(fault.cut, lanes) ? `blocked: ${cutLinksLabel(fault.cut, lanes)}` : null;
   if (fault.kind !== "down") return null;
   const end = eventLog.event(fault.event);
   const text = end && lifetimesOf(eventLog).at(fault.node, end).tear ? "power cut" : null;

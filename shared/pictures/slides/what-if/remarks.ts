@@ -37,7 +37,7 @@ function cellsOf({ broken }: Comparison, lines: readonly (string | null | undefi
 const caveatsOf = (comparison: Comparison, rows: readonly Row[]): (string | undefined)[] =>
   rows.flatMap((row) => [
     row.topic.caveat,
-    mayBeChance(comparison, row) ? "The first answers count; their order may vary by chance." : undefined,
+    mayBeChance(comparison, row) ? "The first responses count; their order may vary by chance." : undefined,
   ]);
 
 /** For a slide whose headline stands for these rows. One that tells of no other value says why the outcome is not the same. */

@@ -62,12 +62,12 @@ function toldCell(runs: Runs, told: Told): string {
   if (told.kind === "read") return listedOr(told.values.map(quoted));
   if (told.kind === "ok") return told.result == null ? "ok" : short(JSON.stringify(told.result));
   return told.kind === "open"
-    ? "no answer"
+    ? "no response"
     : `${told.isDefinite ? "fails" : "no ack"} (${errorText(told.code)})`;
 }
 
 function predicateOf(runs: Runs, told: Told): string {
-  if (told.kind === "open") return "gets no answer";
+  if (told.kind === "open") return "gets no response";
   if (told.kind === "transaction")
     return `${told.result.succeeded ? "succeeds" : "fails its comparison"}${resultsText(runs, told.result)}`;
   if (told.kind === "error")
@@ -163,11 +163,11 @@ function requestTopic(runs: Runs, first: CallRecord, name: string, quorumName: Q
     },
     instead(all) {
       if (all.length === 0) return "it is never made";
-      if (all.some((told) => !isSameJson(told, all[0]))) return `the answers are ${seriesCell(runs, all)}`;
+      if (all.some((told) => !isSameJson(told, all[0]))) return `the responses are ${seriesCell(runs, all)}`;
       return `it ${predicateOf(runs, all[0]!)}${all.length > 1 ? ` ${timesText(all.length)}` : ""}`;
     },
     isBad: (all) => all.at(-1)?.kind === "error" || all.at(-1)?.kind === "open",
-    quorumWords: isSingle ? "answered by" : `no. ${shown + 1} answered by`,
+    quorumWords: isSingle ? "served by" : `no. ${shown + 1} served by`,
     answers: (event) => both.left.some((call) => eventsOfCall(runs.left, call).includes(event)),
   });
 }

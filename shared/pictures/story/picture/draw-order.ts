@@ -42,7 +42,7 @@ function drawGuessedOrder(sheet: Sheet): void {
 }
 
 const serverConeName = ({ story }: Sheet, side: "past" | "future"): string =>
-  `${side === "past" ? "it could have known these" : "these could have known of it"}${story.hasUnseenBytes ? ", and perhaps more" : ""}`;
+  `${side === "past" ? "possible causal past" : "possible causal future"}${story.hasUnseenBytes ? ", and perhaps more" : ""}`;
 
 /** A lane without marks has no edge of its own: the cone passes over it. */
 function drawCone(

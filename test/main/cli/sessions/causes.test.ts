@@ -25,7 +25,7 @@ it("the examples on causes do what the page says, and mistakes get one sentence"
     ends(0, /no replica in common[^]*too late[^]*Faults in force: rule: hold/),
     ends(0, /Why does this hold: .*stale read.*\n.*\n.*A client asked C to get k/),
     ends(0, /The shortest path takes 1 message with data: A → C/),
-    ends(0, /^(C answered the client: k is “v[01]”\. Event \d+, at .* It follows .*\n){2}$/),
+    ends(0, /^(C responded to the client: k is “v[01]”\. Event \d+, at .* It follows .*\n){2}$/),
     ends(0, /^node \| replies\nA \| 2\nC \| 2\n$/),
   ]);
   expect(run("lightcone why stale 99999")).toEqual(ends(2, /^None of the \d+ events matches/));

@@ -47,7 +47,7 @@ it("opens at the proof, shows a step in the timeline, and leads to the whole run
   await button("Show the whole run").click();
   await lost.waitFor({ state: "detached" });
   await pictureOf(page).press("Home");
-  await pictureOf(page).getByText("network cut").waitFor();
+  await pictureOf(page).getByText("partition").waitFor();
   await button("Show the proof").click();
   await lost.waitFor();
 

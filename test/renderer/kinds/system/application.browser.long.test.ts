@@ -14,7 +14,7 @@ describe.skipIf(isServerMissing("postgres"))("two instances in front of PostgreS
     await real.open();
     await real.panel("inspector").getByRole("heading", { name: "db is the primary" }).waitFor();
     await real.running.call("node.call", { node: "app-2", request: { kind: "add" } });
-    await real.command("Lose the next answer of db to a write");
+    await real.command("Lose the next response of db to a write");
     await expect.poll(() => real.running.acts("lose-answers")).toHaveLength(1);
     await expect(real.running.call("node.call", { node: "app-1", request: { kind: "add" } })).rejects.toThrow(
       "The database has failed",

@@ -39,7 +39,7 @@ export function testCluster(visits: Visits): void {
 
     await page.getByRole("button", { name: "Export", exact: true }).click();
     await page.getByRole("menuitem", { name: "PDF…" }).click();
-    await page.getByRole("region", { name: "Preview" }).getByText("What came of it").waitFor();
+    await page.getByRole("region", { name: "Preview" }).getByText("Results", { exact: true }).waitFor();
     const [download] = await Promise.all([
       page.waitForEvent("download"),
       page.getByRole("dialog").getByRole("button", { name: "Export", exact: true }).click(),

@@ -21,7 +21,7 @@ export async function write(page: Page, node: string, value: string): Promise<vo
   await form.getByLabel("Value").fill(value);
   await page.keyboard.press("Enter");
   await writeOf(page, value).waitFor();
-  await pictureOf(page).getByText("under way").first().waitFor({ state: "detached" });
+  await pictureOf(page).getByText("in flight").first().waitFor({ state: "detached" });
 }
 
 export async function cutOffTwo(page: Page): Promise<void> {

@@ -18,7 +18,7 @@ it("compares two writes in a sentence and in the clocks that the picture shows",
   await heading("Two concurrent writes");
   await inspector()
     .getByText(
-      "The network was cut between them, so neither knew of the other. After healing, cart will hold both values.",
+      "A partition separated them, so neither knew of the other. After healing, cart will hold both values.",
     )
     .waitFor();
   const rows = await inspector().locator("tbody tr").all();
@@ -27,9 +27,7 @@ it("compares two writes in a sentence and in the clocks that the picture shows",
   );
   expect(clocks).toEqual(["⟨4,1,0,0,1⟩", "⟨1,0,0,0,2⟩"]);
   expect((await texts()).filter((text) => text.startsWith("⟨")).sort()).toEqual(clocks.sort());
-  expect(await texts()).toEqual(
-    expect.arrayContaining(["concurrent", "network cut", "milk", "eggs", "bread"]),
-  );
+  expect(await texts()).toEqual(expect.arrayContaining(["concurrent", "partition", "milk", "eggs", "bread"]));
   expect(await pictureOf(real.page).getAttribute("aria-label")).toContain(
     "node-1 holds milk, node-2 holds milk and node-5 holds eggs",
   );
@@ -101,12 +99,12 @@ it("draws nothing after the time cursor", async () => {
     slider.valueAsNumber = at;
     slider.dispatchEvent(new Event("input", { bubbles: true }));
   }, cut.at - 1);
-  await labelOf(real.page, "network cut").waitFor({ state: "detached" });
+  await labelOf(real.page, "partition").waitFor({ state: "detached" });
   expect((await texts()).filter((text) => /bread|milk|eggs/.test(text)).sort()).toEqual([
     "bread",
     "bread",
     "bread",
-    "write bread: ok (1 of 3 copies)",
+    "write bread: ok (1 of 3 acknowledged)",
   ]);
   await real.button("Back to the present").click();
 });
@@ -146,7 +144,7 @@ it("under load it keeps the key that was written by hand", async () => {
   await real.running.call("load.set", { running: false });
   expect((await texts()).filter((text) => /^(write|read)/.test(text)).sort()).toEqual([
     "write bread: ok",
-    "write eggs: ok (1 of 3 copies)",
+    "write eggs: ok (1 of 3 acknowledged)",
     "write milk: ok",
   ]);
 });

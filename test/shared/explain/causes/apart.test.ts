@@ -39,12 +39,12 @@ it("names each kind of fault that stood between two events", () => {
       (trace) => trace.lost("copy", "loss"),
     ),
   ]).toEqual([
-    "The network was cut between them",
-    "The network was cut between them",
+    "A partition separated them",
+    "A partition separated them",
     "B was down when A could have told it",
     "B was paused when A could have told it",
     "The link from A to B was blocked",
-    "The link from A to B held the message up",
+    "The link from A to B delayed the message",
     "The message from A to B was lost",
   ]);
 });

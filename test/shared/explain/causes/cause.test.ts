@@ -53,19 +53,19 @@ it.each<[string, Act, Act | null, Act?]>([
   ["A was cut off", cut(["A"], ["B", "C"]), lost("blocked")],
   ["B was cut off", cut(["A", "C"], ["B"]), lost("blocked")],
   ["B and C were cut off", cut(["A", "D", "E"], ["B", "C"]), lost("blocked")],
-  ["The link between A and B was cut", cut(["B"], ["A"]), lost("blocked")],
+  ["The link between A and B was blocked", cut(["B"], ["A"]), lost("blocked")],
   ["A was cut off from B and C", cut(["A"], ["B"], ["C"]), lost("blocked")],
   ["B was killed", lab("kill", { node: "B" }), lost("unreachable")],
   ["B was paused", lab("pause", { node: "B" }), nothing],
   ["The link from A to B was blocked", link({ blocked: true }), lost("blocked")],
   ["The link from A to B lost messages", link({ loss: 0.5 }), lost("loss")],
   ["The link from A to B lost messages", both(lab("kill", { node: "B" }), link({ loss: 0.5 })), lost("loss")],
-  ["The message from A to B was still on its way", link({ duplicate: 0.5 }), nothing, arrives],
+  ["The message from A to B was still in flight", link({ duplicate: 0.5 }), nothing, arrives],
   ["The link from A to B was too slow", link({ clogged: true }), nothing, arrives],
   ["The lab dropped messages on purpose", lab("rule", { do: "drop" }), lost("rule")],
   ["The disk of B was slow by 3 s", lab("disk", { node: "B", slow: 3_000 }), arrives],
   ["The message from A to B was lost", nothing, lost("unreachable")],
-  ["The message from A to B was still on its way", nothing, nothing, arrives],
+  ["The message from A to B was still in flight", nothing, nothing, arrives],
   [
     "The link from A to B was too slow",
     link({ latency: 900 }),
@@ -73,7 +73,7 @@ it.each<[string, Act, Act | null, Act?]>([
     both(cut(["A"], ["B"]), lost("blocked")),
   ],
   ["B was killed", lab("kill", { node: "B" }), nothing, lost("unreachable")],
-  ["B did not answer", nothing, arrives],
+  ["B did not respond", nothing, arrives],
   ["A believed that B was dead", doubts, null],
 ])("a failed request is headed “%s”", (expected, before, meanwhile, afterwards) => {
   expect(headline(before, meanwhile, afterwards)).toBe(expected);
@@ -84,7 +84,7 @@ const idle: Act = (trace) => Array.from({ length: 5 }, () => trace.local("B", "t
 
 it("a late message is told by its recorded times, however quick the others were", () => {
   const { answer, sentences } = explained(quick, idle, arrives);
-  expect(answer).toMatch(/^The message from A to B was still on its way\./);
+  expect(answer).toMatch(/^The message from A to B was still in flight\./);
   expect(sentences.map(({ words }) => words)).toContainEqual(expect.stringMatching(/ took \d.* too late\.$/));
 });
 

@@ -54,12 +54,12 @@ const serve = (start: number, end: number, error: string | null = null) =>
 
 it("tells what became of a call that failed, and claims only what the file proves", () => {
   expect(whyCallFailed("timed out", serve(150, 160))).toBe(
-    "It failed: timed out. No answer came, but “Serve” at bank was carried out: it ended without an error, 60 ms after the caller had given up.",
+    "It failed: timed out. No response arrived, but “Serve” at bank was carried out: it ended without an error, 60 ms after the caller had given up.",
   );
   expect(whyCallFailed("timed out", serve(10, 90, "no funds"))).toBe(
-    "It failed: timed out. Probably no answer came, and “Serve” at bank failed: no funds.",
+    "It failed: timed out. Probably no response arrived, and “Serve” at bank failed: no funds.",
   );
   expect(whyCallFailed("refused", serve(10, 90, "no funds"))).toBe(
-    "The first failure below it was that of “Serve” at bank: no funds.",
+    "The first failure among its child spans was that of “Serve” at bank: no funds.",
   );
 });

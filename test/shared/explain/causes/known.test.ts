@@ -50,7 +50,7 @@ it.each([true, false])(
       ],
     });
     expect(answersOf(inquiry, "stale read")).toEqual([
-      "The disk of A had been damaged. The write was acknowledged by A, and the read was answered by A. A was holding its intact rows back, and did not serve “v1”.",
+      "The disk of A had been damaged. The write was acknowledged by A, and the read was served by A. A was holding its intact rows back, and did not serve “v1”.",
     ]);
     expect(answersOf(inquiry, "loss")).toEqual(
       doReturn ? [] : [expect.stringContaining("A still holds its intact rows back")],

@@ -91,14 +91,14 @@ describe("with two owners down", () => {
   it("a refused write names both kills, and the copy that stays", () => {
     const { answer, sentences } = found(run, "failed request")[0]!.explain();
     expect(answer).toBe(
-      "B and C were killed. Only A answered, which was not a quorum. A stored the write all the same, so later reads may see it.",
+      "B and C were killed. Only A responded, which was not a quorum. A stored the write anyway, so later reads may see it.",
     );
     expect(sentences.map(({ words }) => words)).toEqual(
       expect.arrayContaining([
         "The lab killed B (SIGKILL).",
         "A believed that B was dead, and did not ask it.",
         "The lab killed C (SIGKILL).",
-        "A stored the write all the same, so later reads may see it.",
+        "A stored the write anyway, so later reads may see it.",
       ]),
     );
   });
@@ -165,7 +165,7 @@ it.each([
 it("a conflict and a refused strong write begin with the cut", () => {
   const run = played("old/06-last-write-wins-loses");
   for (const kind of ["conflict", "discarded write"] as const)
-    expect(found(run, kind)[0]!.explain().answer).toMatch(/^The network was cut between them, so neither/);
+    expect(found(run, kind)[0]!.explain().answer).toMatch(/^A partition separated them, so neither/);
   const [refused] = found(played("26-one-partition-strong"), "failed request");
   expect(refused!.explain().answer).toMatch(/^[A-E][^.]* (was|were) cut off\. /);
 });

@@ -50,7 +50,7 @@ it("a write whose coordinator was killed names the kill, and who stored it", asy
   await lab.call("node.kill", { node });
   await lab.pass(1_000);
   const answer =
-    "node-1 was killed, so the client got no answer. node-1, node-2 and node-3 stored the write all the same, so later reads may see it.";
+    "node-1 was killed, so the client got no response. node-1, node-2 and node-3 stored the write anyway, so later reads may see it.";
   expect(answerOf(lab, "request")).toBe(answer);
   expect(listed(lab, "failed request")).toEqual([answer]);
   expect(stepsOf(lab, "request")).toContain("node-2 stored the write too.");
@@ -94,7 +94,9 @@ it.each([
   await lab.pass(3_000);
   await lab.call("data.get", { node: reader, key: write.key, ...options.read });
   expect(listed(lab, "stale read")[0]!.split("no replica in common.")[1]).toBe(
-    sloppy === null ? "" : ` The ${sloppy} had a sloppy quorum: ${standIn} stood in for ${majority[0]!}.`,
+    sloppy === null
+      ? ""
+      : ` The ${sloppy} had a sloppy quorum: ${standIn} was the fallback node for ${majority[0]!}.`,
   );
 });
 
@@ -114,7 +116,7 @@ it("a request to a paused node names the pause", async () => {
   const lab = await started();
   await lab.call("node.pause", { node });
   await Promise.allSettled([lab.call("data.put", write)]);
-  expect(answerOf(lab, "request")).toBe("node-1 was paused, so the client got no answer.");
+  expect(answerOf(lab, "request")).toBe("node-1 was paused, so the client got no response.");
 });
 
 it("a lost write is listed and explained without a read", async () => {
@@ -298,14 +300,16 @@ it("a wipe says what did not come back, and which write it has destroyed", async
   await lab.pass(3_000);
   for (const command of ["node.kill", "node.wipe"] as const) await lab.call(command, { node });
   expect(answerOf(lab, "fault")).toBe(
-    "node-1 lost its copy of 2 keys: cart and seat. A node is refilled only when it starts again. The disk had the last copy of 1 acknowledged write of seat.",
+    "node-1 lost its replica of 2 keys: cart and seat. A node resyncs only when it starts again. The disk had the last replica of 1 acknowledged write of seat.",
   );
   await lab.call("partition.heal", { all: true });
   await lab.call("node.restart", { node });
   await lab.pass(20_000);
   const inquiry = inquiryOf(lab.recorded());
   const row = outlineOf(inquiry.eventLog).rows.find(({ title }) => title.endsWith("wiped"))!;
-  expect(explainRow(inquiry, row)!.answer).toMatch(/got back 1 key by a handover from .* no copy of seat\./);
+  expect(explainRow(inquiry, row)!.answer).toMatch(
+    /got back 1 key by a key transfer from .* no replica of seat\./,
+  );
 });
 
 it("a resumed session says so, and what its nodes found", () => {
@@ -314,6 +318,6 @@ it("a resumed session says so, and what its nodes found", () => {
   trace.local(node, "recovered", { detail: { held: [["cart", "node-1:1"]], more: 2 } });
   const inquiry = inquiryOf(trace.events);
   const [row] = outlineOf(inquiry.eventLog).rows;
-  expect(row!.title).toBe("Resumed from an earlier session");
+  expect(row!.title).toBe("Resumed from an earlier recording");
   expect(explainRow(inquiry, row!)!.answer).toContain("3 at node-1");
 });

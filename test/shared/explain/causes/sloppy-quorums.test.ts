@@ -18,8 +18,10 @@ function checkStandIns(seed: number): number {
     const { answer } = questionsAbout(inquiry, event)[0]!.explain();
     const asked = eventLog.all.find(({ name, request }) => name === "request" && request === event.request);
     const { replicas } = detailOf(asked, "request");
-    expect(answer, "a node stands in for one owner").not.toMatch(/(node-\d) stood in[^.]*\1 stood in/);
-    for (const [, standIn, owner] of answer.matchAll(/(node-\d) stood in for (node-\d)/g)) {
+    expect(answer, "a node stands in for one owner").not.toMatch(
+      /(node-\d) was the fallback node[^.]*\1 was the fallback node/,
+    );
+    for (const [, standIn, owner] of answer.matchAll(/(node-\d) was the fallback node for (node-\d)/g)) {
       expect(replicas, answer).toContain(owner);
       expect(replicas, answer).not.toContain(standIn);
       count += 1;

@@ -182,7 +182,7 @@ it("cuts no key or value, and refers to the list for a very long answer", () => 
   const stale = (value: string) =>
     drawn("kv", `A put@${key} "${value}"; A ok; A put@${key} 2; A ok; B get@${key}; B ok "${value}"`);
   expect(redIn(stale("v".repeat(300)))).toBe(`✗ get ${key}: ${"v".repeat(300)}`);
-  expect(redIn(stale("v".repeat(500)))).toBe(`✗ get ${key}: a long answer (see the list)`);
+  expect(redIn(stale("v".repeat(500)))).toBe(`✗ get ${key}: a long result (see the list)`);
 });
 
 it("says when there was no time to make the proof smaller", () => {

@@ -22,7 +22,7 @@ it("leaves out a false sentence", () => {
   expect(proof).toMatchObject({
     headline: "It failed",
     text: "It failed. A came first.",
-    claims: { tested: 2, failed: [expect.stringContaining("the order was another")] },
+    claims: { tested: 2, failed: [expect.stringContaining("the order was different")] },
   });
 });
 

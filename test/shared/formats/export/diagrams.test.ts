@@ -81,7 +81,7 @@ describe.each(diagramFormats)("a diagram for %s", (format) => {
     for (const words of [
       `${format === "tikz" ? "(b)" : "Step 2:"} B replies to everybody.`,
       "rule: hold every BROADCAST from A to C",
-      "s start and upkeep (50 events)",
+      "s start and maintenance (50 events)",
     ])
       expect(letters).toContain(unspaced(words));
     expect(letters).not.toMatch(/move|handover/i);
@@ -95,7 +95,7 @@ describe.each(diagramFormats)("a diagram for %s", (format) => {
 
   it("says which part it shows", async () => {
     expect(lettersIn(await partOf(oddKeys, { key: "=1+1" }))).toContain(
-      unspaced("Only a part of the session is shown: key =1+1."),
+      unspaced("Only a part of the recording is shown: key =1+1."),
     );
   });
 
@@ -104,7 +104,7 @@ describe.each(diagramFormats)("a diagram for %s", (format) => {
     const text = exported(format, long, warnings);
     const letters = lettersOf(format, text);
     const missing = (3_001 - letters.split("astepofsomelength").length).toLocaleString("en");
-    expect(letters).toContain(unspaced(`The diagram is cut here: ${missing} more events do not fit.`));
+    expect(letters).toContain(unspaced(`The diagram is truncated here: ${missing} more events do not fit.`));
     expect(warnings[0]).toContain(`${missing} more events do not fit`);
     if (format === "mermaid") expect(text.length).toBeLessThanOrEqual(50_000);
   });

@@ -44,7 +44,7 @@ const nameOf = ({ id, node, type, name }: RecordedEvent): string => `${id} (${no
 function eventsIn({ lanes, arrows, notes }: Reading, session: Session, wrong: string[]): Found[] {
   const { eventLog } = session;
   const { story } = storyOfPart(session, { eventsMax: 12_000 });
-  const isCut = notes.some(({ words }) => unspaced(words).includes("iscuthere"));
+  const isCut = notes.some(({ words }) => unspaced(words).includes("istruncatedhere"));
   const found: Found[] = [];
   const laneOf = story.nameOf;
   for (const lane of lanes) {

@@ -69,7 +69,7 @@ function* judgeRow({ row, explanation, refuted }: Told, events: Events): Generat
   if (topic?.test(question) === false) yield `another question: ${question}`;
   if (
     row.status === "failed" &&
-    row.outcome === "no answer" &&
+    row.outcome === "no response" &&
     !cited.some((each) => faultOf(each)?.named.test(answer))
   )
     yield `no cause: ${answer}`;
@@ -84,7 +84,10 @@ function* judgeRow({ row, explanation, refuted }: Told, events: Events): Generat
     /from node-\d+ to (node-\d+|, | and )+ \w+ (dropped|held back) by hand/g,
   ))
     if (!handFaults(events, cited).some(({ named }) => named.test(clause))) yield `invented fault: ${answer}`;
-  if (/\bcut\b/.test(answer) && !cited.some(({ name }) => name === "partition"))
+  if (
+    /\b(cut|partition(ed)?)\b|link between \S+ and \S+ was blocked/.test(answer) &&
+    !cited.some(({ name }) => name === "partition")
+  )
     yield `invented fault: ${answer}`;
 }
 

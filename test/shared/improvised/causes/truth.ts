@@ -26,7 +26,7 @@ export function faultOf(event: RecordedEvent): Fault | undefined {
   const cut = (event.detail?.["cut"] ?? []) as string[];
   if (event.name === "partition")
     return fault(
-      "\\bcut\\b",
+      "\\b(cut|partition(ed)?)\\b|link between \\S+ and \\S+ was blocked",
       cut.map((link) => link.split(">")),
     );
   if (event.name === "link") return fault(`link from ${from} to ${to}\\b`, [[from, to]]);

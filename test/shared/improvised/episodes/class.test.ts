@@ -94,7 +94,7 @@ it("draws each row of a whole diagram with its own key, and the lab's writes onl
   const source = { title: "Class", eventLog: taught.inquiry.eventLog, isWanted: () => true };
   const words = wordsOf(diagramOf(source, { heightMax: Infinity }, measure).sheets[0]!);
   expect(words).toMatch(/Values of cart.*Values of seat:12A.*demonstration writes \(/);
-  expect(words).not.toMatch(/write demo-|cut here/);
+  expect(words).not.toMatch(/write demo-|truncated here/);
   const { key } = taught.all.find(({ kind }) => kind === "demonstration")!.example.subject;
   const { story } = storyOfPart({ ...source, isWanted: (event) => event.key === key }, { eventsMax: 100 });
   expect(story.bars).toHaveLength(2);
@@ -107,7 +107,7 @@ it("previews no empty diagram for a time that is not loaded, and offers only wha
   eventLog.append(all.slice(from - 1));
   const part = episodesIn({ eventLog, causality: new Causality(eventLog) }, [], taught.outline);
   const pages = sheetsOf(part).map(wordsOf);
-  expect(pages[1]).toContain("has not loaded this time");
+  expect(pages[1]).toContain("has not loaded this part");
   expect(pages.at(-1)).toContain("Time runs to the right");
   expect(taught.withIds(part.defaultIds).map(({ title }) => title)).toEqual(titles);
 });

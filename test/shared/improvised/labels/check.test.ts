@@ -25,7 +25,7 @@ const relabelled = (label: string): Scene => ({
   story: { ...story, marks: story.marks.map((mark) => ({ ...mark, label })) },
 });
 const scrolled = withPicture({ px: (x) => scene.picture.px(x) - 900 });
-const cut = /^network cut/;
+const cut = /^partition/;
 
 const falsified: Record<string, Scene> = {
   "request without words": changed(/^write/),

@@ -13,7 +13,7 @@ function titleOf({ name, params }: Action): string {
 
 function isOutcomeOf({ name, answer, error }: Action, { status, outcome }: OutlineRow): boolean {
   if (error !== undefined)
-    return status === "failed" && /^no answer(, overwritten)?$/.test(outcome!) === "waitedMs" in error;
+    return status === "failed" && /^no response(, overwritten)?$/.test(outcome!) === "waitedMs" in error;
   if (answer === undefined) return status === "pending";
   const values = name === "data.get" ? (answer as DataAnswer).values.map(({ value }) => value) : ["ok"];
   return status === "ok" && outcome!.replace(/^\d+ siblings: /, "") === (values.join(" | ") || "nothing");

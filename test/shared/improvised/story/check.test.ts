@@ -60,7 +60,7 @@ const lies: Readonly<Record<string, Lie>> = {
   colour: otherKey,
   role: changed("roles", { text: "leader, term 99" }),
   outcome: changed("bars", { text: "write: ok" }),
-  number: changed("bars", { quorum: "2 of 5 copies" }),
+  number: changed("bars", { quorum: "2 of 5 acknowledged" }),
 };
 
 const sessions = await Promise.all([1, 4, 6].map((seed) => improvise(seed)));

@@ -11,10 +11,10 @@ describe("the story", () => {
   const cart = storyOfKeys(eventLog, ["cart"], { isStrong: false });
 
   it("tells how the only copy of an acknowledged write was lost", () => {
-    expect(cart.bars[1]).toMatchObject({ text: "write milk: ok", quorum: "1 of 3 copies" });
+    expect(cart.bars[1]).toMatchObject({ text: "write milk: ok", quorum: "1 of 3 acknowledged" });
     expect(cart.faults.find(({ kind }) => kind === "act")).toMatchObject({
       text: "disk wiped",
-      note: "the only copy is gone",
+      note: "the only replica is gone",
     });
   });
 
@@ -37,5 +37,5 @@ it.each(["mermaid", "tikz"] as const)("%s has the wipe, one heal, and no false c
   expect(text).toContain("restarted empty");
   expect(text.match(/healed/g)).toHaveLength(1);
   expect(text).toContain("eventual read lock: nothing");
-  expect(text).not.toContain("of 5 copies");
+  expect(text).not.toContain("of 5 acknowledged");
 });

@@ -77,7 +77,7 @@ const singleActs: Rule<Probed> = function* (drawn, { acts, locals }) {
   }
   for (const fault of faults
     .filter((each) => each.kind === "act")
-    .filter((each) => !/no answer|gives up/.test(each.text)))
+    .filter((each) => !/no response|gives up/.test(each.text)))
     if (
       !acts.some(
         (act) =>

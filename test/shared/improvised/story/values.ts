@@ -134,13 +134,13 @@ const clients: Rule = function* (drawn, { acts }) {
   const failed = acts
     .filter((act) => act.name === "request-failed" && fields(act)["key"] === key)
     .filter((act) => (fields(act)["consistency"] === "strong") === isStrong);
-  const signs = faults.filter(({ text }) => /no answer|gives up/.test(text));
+  const signs = faults.filter(({ text }) => /no response|gives up/.test(text));
   for (const { event, text } of signs)
     if (!failed.some(({ id }) => id === event)) yield `act invented: ${text}`;
   for (const act of failed.filter((each) => isInSpan(drawn, each))) {
     const own = bars.filter(({ asked }) => isFailureOf(act, asked.lead));
     const isTold =
-      signs.some(({ event }) => event === act.id) || own.some(({ text }) => text.endsWith("no answer"));
+      signs.some(({ event }) => event === act.id) || own.some(({ text }) => text.endsWith("no response"));
     const isDenied =
       fields(act)["op"] === "put" &&
       fields(act)["load"] !== true &&
@@ -184,12 +184,12 @@ const requests: Rule = function* (drawn, truth) {
     );
     // The rule about clients judges these.
     if (
-      /no answer|too late/.test(words) &&
+      /no response|too late/.test(words) &&
       truth.acts.some((act) => isUpTo(act, end) && isFailureOf(act, asked))
     )
       continue;
-    const isOpen = truth.isByHand(end) ? isAwaited(words, asked, end, truth) : words === "under way";
-    if (reply === undefined ? !(isOver ? words === "no answer" : isOpen) : !isOutcome(words, reply))
+    const isOpen = truth.isByHand(end) ? isAwaited(words, asked, end, truth) : words === "in flight";
+    if (reply === undefined ? !(isOver ? words === "no response" : isOpen) : !isOutcome(words, reply))
       yield `outcome: "${words}" for event ${asked.id}`;
     const count = bar?.quorum ?? null;
     if (count !== null && (reply === undefined || !isCount(count, asked, reply, truth)))

@@ -242,11 +242,14 @@ const changed =
 
 it.each([
   [
-    'The copy of cart on node-2: none in the recording, and "milk" in the new cluster.',
+    'The replica of cart on node-2: none in the recording, and "milk" in the new cluster.',
     (event: RecordedEvent) => (event.name === "stored" && event.node === "node-2" ? [] : [event]),
   ],
   ["The waiting REPLICATE about cart from node-1 to node-3", changed("waiting", { values: ["tea"] })],
-  ["The answer to the put of cart at node-1: no_quorum", changed("reply", { ok: false, error: "no_quorum" })],
+  [
+    "The response to the put of cart at node-1: no_quorum",
+    changed("reply", { ok: false, error: "no_quorum" }),
+  ],
   [
     "Step 2 could not be repeated on the new cluster. No REPLICATE number 2",
     changed("hand-choice", { nth: 2 }),
@@ -300,7 +303,7 @@ it("shows its progress, starts no other cluster meanwhile, and can be cancelled"
 
 it("refuses a step or a request that does not exist", async () => {
   const { lab } = await twoWrites();
-  await expect(lab.call("hand.continue", { step: 5 })).rejects.toThrow("this session has 4 steps");
+  await expect(lab.call("hand.continue", { step: 5 })).rejects.toThrow("this recording has 4 steps");
   await expect(lab.call("hand.continue", { step: -1 })).rejects.toMatchObject({ code: "bad_input" });
   await expect(lab.call("hand.answer", { request: 1 })).rejects.toThrow("has repeated 0 requests");
 });

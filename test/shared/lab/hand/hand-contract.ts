@@ -64,7 +64,7 @@ export function handContract(open: () => Subject | Promise<Subject>): void {
     await expect(by.deliver("copy 1>2")).rejects.toThrow("node-2 is down");
     await lab.call("node.restart", { node: "node-2" });
     await lab.call("partition.make", { kind: "isolate", node: "node-3" });
-    await expect(by.deliver("copy 1>3")).rejects.toThrow("is cut");
+    await expect(by.deliver("copy 1>3")).rejects.toThrow("is blocked");
     expect((await by.deliverAll()).waiting).toEqual([]);
     const events = (await by.events()).filter(({ key }) => key === "cart");
     expect(events.filter(({ name }) => name === "stored").map(({ node }) => node)).toEqual([

@@ -150,7 +150,7 @@ it("goes on over pages, or in one tall picture", async () => {
   const [all, one] = [await read(source), await read(source, undefined, false)];
   expect(all.pages).toBeGreaterThan(1);
   expect(all.text).toContain(`Page 2 of ${all.pages}.`);
-  expect(all.text).not.toContain("cut here");
+  expect(all.text).not.toContain("truncated here");
   expect([one.pages, one.flaws]).toEqual([1, []]);
   expect(one.signs).toHaveLength(all.signs.length);
 });

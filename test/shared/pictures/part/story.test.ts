@@ -13,6 +13,6 @@ it("tells a lesson in the window's words, and says what it leaves out", () => {
 it("ends early at its limit, and says so", () => {
   const { eventLog } = played("02-reply-before-question");
   const { leftOut, cut } = storyOfPart({ eventLog, isWanted: () => true }, { eventsMax: 4 });
-  expect(cut).toMatch(/cut here: \d+ more events/);
+  expect(cut).toMatch(/truncated here: \d+ more events/);
   expect(leftOut.at(-1)).toBe(cut);
 });

@@ -43,9 +43,9 @@ describe("Lamport's figure 1", () => {
 describe("the notation", () => {
   it.each([
     ["P sends m as p1", "1 error: The receiver of this message is missing."],
-    ["P sends to Q as", '1 error: The name of the event is missing behind "as".'],
+    ["P sends to Q as", '1 error: The name of the event is missing after "as".'],
     ["Q receives p1\nP sends to Q as p1", "cannot arrive before it is sent in line 2"],
-    ["P sends to Q as p1\nR receives p1", "is only under way to Q"],
+    ["P sends to Q as p1\nR receives p1", "is only in flight to Q"],
     ["P sends to Q as p1\nQ crashes\nQ receives p1", "3 error: Q has crashed"],
     ["P sends to Q as p1", 'Add the line "... p1"'],
     ["P sends to Q as a\nQ receives a as a\ncut: a", "fits events on several lanes"],

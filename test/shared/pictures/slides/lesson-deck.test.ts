@@ -15,7 +15,7 @@ describe("the slides of lesson 12", () => {
   it("show the clients with what they were told, and the lanes with what they held then", () => {
     expect(wordsOn(deck, answer).toSorted()).toEqual(
       [
-        ["client 1", "write v1: under way", "client 2", "read: v1", "then", "client 3", "read: v0"],
+        ["client 1", "write v1: in flight", "client 2", "read: v1", "then", "client 3", "read: v0"],
         ["A", "v0", "v1", "slow write", "B", "v0", "C", "v0", "v1", "v0"],
         ["2 of 3: A and B", "B does not store v1", "2 of 3: B and C"],
       ]

@@ -72,7 +72,7 @@ describe("the slides of a sketch", () => {
   });
 
   it("refuse a text with an error by its file and line", () => {
-    expect(() => deckOf("P: a\n... m")).toThrow('week 3.sketch, line 2: No message "m" is under way.');
+    expect(() => deckOf("P: a\n... m")).toThrow('week 3.sketch, line 2: No message "m" is in flight.');
   });
 
   it("have the clocks of the whole sketch in each step, also when it is shown part by part", () => {

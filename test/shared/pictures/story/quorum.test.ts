@@ -3,10 +3,10 @@ import { quorumLabel } from "../../../../shared/pictures/story/quorum.ts";
 import { recorded, TraceBuilder } from "../../trace/events.ts";
 
 it.each([
-  ["put", {}, "2 of 2 copies"],
-  ["put", { n: 2 }, "2 copies, asked with N 2"],
+  ["put", {}, "2 of 2 acknowledged"],
+  ["put", { n: 2 }, "2 acknowledged, with N = 2"],
   ["get", {}, "2 of 2 responded"],
-  ["get", { n: 2 }, "2 responded, asked with N 2"],
+  ["get", { n: 2 }, "2 responded, with N = 2"],
 ] as const)("a %s with the options %j has %s", (op, options, words) => {
   const trace = new TraceBuilder();
   trace.local("A", "request", { op, detail: { replicas: ["A", "B"], options } });

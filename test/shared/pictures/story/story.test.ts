@@ -45,9 +45,7 @@ describe("two writes on the two sides of a cut", () => {
   it("each lane shows what its node holds, and the replaced value is grey", () => {
     expect(bandsOf(story, "A")).toEqual(["bread value-old", "milk value-1"]);
     expect(bandsOf(story, "C")).toEqual(["bread value-old", "eggs value-2"]);
-    expect(summaryOf(story)).toBe(
-      "Of cart, A holds milk and C holds eggs. Faults: network cut and B killed.",
-    );
+    expect(summaryOf(story)).toBe("Of cart, A holds milk and C holds eggs. Faults: partition and B killed.");
   });
 
   it("receiving, storing and acknowledging are one mark and one tick", () => {
@@ -80,7 +78,7 @@ describe("two writes on the two sides of a cut", () => {
       {
         title: "Two concurrent writes",
         sentence:
-          "The network was cut between them, so neither knew of the other. After healing, cart will hold both values.",
+          "A partition separated them, so neither knew of the other. After healing, cart will hold both values.",
         caveat: null,
       },
     );
@@ -101,7 +99,7 @@ describe("two writes on the two sides of a cut", () => {
     expect(before.stubs.map(({ fate, receivers }) => `${fate} ${receivers.join()}`)).toEqual([
       "under way B,C",
     ]);
-    expect(before.faults.map(({ text }) => text)).toEqual(["network cut"]);
+    expect(before.faults.map(({ text }) => text)).toEqual(["partition"]);
   });
 
   it("the keyboard follows arrows to effects and back to causes", () => {

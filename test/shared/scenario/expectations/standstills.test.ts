@@ -93,9 +93,7 @@ expect: [{ workload: { availability: total } }]`);
     expect(judged(calls, stood(1_000, 16_000)).verdict).toBe("violated");
     const { verdict, results } = judged(calls, stood(40_000, 55_000));
     expect(verdict).toBe("unknown");
-    expect(results[0]!.found).toMatch(
-      /^The lab stood still for 15 s, so this proves nothing: run it again\. /,
-    );
+    expect(results[0]!.found).toMatch(/^The lab stalled for 15 s, so this proves nothing: run it again\. /);
     expect(results[0]).not.toHaveProperty("refuted");
   });
 

@@ -35,7 +35,7 @@ it("a coordinator does not deny a copy whose acknowledgement is lost", async () 
   expect(await sentencesOf(by)).toEqual(
     expect.arrayContaining([
       "node-2 stores “milk”: it had no version of cart.",
-      "node-1 fails the write: W is 2, but it counts only node-1, and no answer has come from node-2 or node-3 in time.",
+      "node-1 fails the write: W is 2, but it counts only node-1, and no response has come from node-2 or node-3 in time.",
     ]),
   );
 });
@@ -48,8 +48,8 @@ it("a leader does not deny an acknowledgement that is lost", async () => {
   expect(await sentencesOf(by)).toEqual(
     expect.arrayContaining([
       "node-2 accepts entry 3 (milk): its log matches the leader's up to entry 2.",
-      "node-1 sends entry 3 (milk) to node-2 again: node-2 has answered a later heartbeat, but no acknowledgement has come.",
-      "node-1 gives up the write: the time is up, and it counts its entry only at node-1.",
+      "node-1 sends entry 3 (milk) to node-2 again: node-2 has responded to a later heartbeat, but no acknowledgement has come.",
+      "node-1 abandons the write: the request has timed out, and its entry is acknowledged only by node-1.",
     ]),
   );
 });
@@ -62,7 +62,7 @@ it("a writer of the register does not deny an acknowledgement that is lost", asy
   expect(await sentencesOf(by)).toEqual(
     expect.arrayContaining([
       "node-2 keeps red: it had nothing.",
-      "node-1 gives up the write: its time is up, and it counts only node-1, which is not a majority.",
+      "node-1 abandons the write: it has timed out, and counts only node-1, which is not a majority.",
     ]),
   );
 });
@@ -74,6 +74,6 @@ it("a reader of the register does not say that all who have answered have the hi
   await by.get(3);
   await by.deliver("ask 3>1", "answer 1>3");
   expect(await sentencesOf(by)).toContain(
-    "node-3 writes back red: the tag (1, node-1) is the highest in the answers of node-1 and node-3.",
+    "node-3 writes back red: the tag (1, node-1) is the highest in the responses of node-1 and node-3.",
   );
 });

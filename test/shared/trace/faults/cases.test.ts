@@ -119,7 +119,7 @@ it("demands a hit of a step's fault, and not of a storm's beside it", () => {
   run.idle(100);
   run.lab("lose-answers", { id: 2, to: "B" });
   const stepFaults = [{ from: at, to: at }];
-  expect(misaimedFaults(faultsOf(run, { stepFaults }))).toEqual([expect.stringContaining("answers of A")]);
+  expect(misaimedFaults(faultsOf(run, { stepFaults }))).toEqual([expect.stringContaining("responses of A")]);
   run.loseAnswer("A", "B", "INSERT 0 1");
   expect(misaimedFaults(faultsOf(run, { stepFaults }))).toEqual([]);
 });

@@ -18,11 +18,11 @@ function cut(trace: TraceBuilder, request: PartitionRequest): TraceBuilder {
 it.each<[PartitionRequest, string]>([
   [{ kind: "halves" }, "nodes 4, 5 cut off"],
   [{ kind: "custom", groups: [["node-3", "node-1"]] }, "nodes 1, 3 cut off"],
-  [{ kind: "custom", groups: [["node-1"], ["node-2"]] }, "cut into 3 sides"],
+  [{ kind: "custom", groups: [["node-1"], ["node-2"]] }, "3-way partition"],
   [{ kind: "isolate", node: "node-2" }, "node-2 cut off"],
   [{ kind: "one-way", node: "node-2" }, "node-2 cannot send"],
-  [{ kind: "bridge", node: "node-3" }, "cut, bridged by node-3"],
-  [{ kind: "majorities-ring" }, "each node sees another majority"],
+  [{ kind: "bridge", node: "node-3" }, "partition, bridged by node-3"],
+  [{ kind: "majorities-ring" }, "overlapping majorities"],
 ])("names the partition %j", (request, label) => {
   expect(labelsOf(cut(new TraceBuilder(), request))).toEqual([label]);
 });
@@ -30,7 +30,7 @@ it.each<[PartitionRequest, string]>([
 it.each(["A", "B"])("names the link between two nodes, also when %s is isolated", (node) => {
   const trace = new TraceBuilder();
   trace.lab("partition", { id: 1, kind: "isolate", ...planPartition(["A", "B"], { kind: "isolate", node }) });
-  expect(labelsOf(trace)).toEqual(["A ↔ B cut"]);
+  expect(labelsOf(trace)).toEqual(["A ↔ B blocked"]);
 });
 
 it("never counts a removed node as a side, and says when links of the cut are open again", () => {

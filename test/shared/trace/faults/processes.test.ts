@@ -33,7 +33,7 @@ describe("a leave that fails", () => {
     expect(faults.map(({ text }) => text)).toEqual([
       "killed",
       "killed",
-      "leave failed: data not handed over",
+      "leave failed: data not transferred",
     ]);
   });
 

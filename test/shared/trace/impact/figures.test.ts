@@ -352,7 +352,11 @@ it("gives whole figures or says that it has none, when it forgets old requests",
     expect(fold.facts.all.length).toBeLessThanOrEqual(factsMax);
     return tables;
   });
-  expect(limited).toMatchObject([whole![0], { headline: "This fault has no figures.", rows: [] }, whole![2]]);
+  expect(limited).toMatchObject([
+    whole![0],
+    { headline: "This fault has no measurements.", rows: [] },
+    whole![2],
+  ]);
 });
 
 it("gives no figures of an excerpt, and names a gap", () => {

@@ -92,7 +92,7 @@ it("keeps “no answer” when a paused node answers after its client has given 
   await lab.pass(5_000);
   expect(lines().slice(0, 3)).toEqual([
     "node-1 paused",
-    "write seat = sold, at node-1 → no answer",
+    "write seat = sold, at node-1 → no response",
     "node-1 resumed",
   ]);
 });

@@ -86,7 +86,7 @@ it("says what a fault did, and what became of a link, a clock and the load", () 
     "The lab changed the link from A to B: cut.",
     "The lab set the wall clock of A: 5 s behind.",
     "The lab started a load of 20 requests a second.",
-    "The lab changed the settings of A, from the next start on: R 1, 8 places on the ring.",
+    "The lab changed the settings of A, from the next start on: R 1, 8 virtual nodes.",
     "The lab healed the link from A to B.",
   ]);
 });
@@ -104,7 +104,7 @@ it("says what a limit of bandwidth is, and what a reset hit", () => {
 it("names versions by their values, and never by their dots", () => {
   const { eventLog, find } = played("07-siblings-or-last-write-wins");
   const siblings = played("old/07-siblings-and-their-repair");
-  expect(sentenceOf(find("kind:discarded")[0]!, eventLog)).toMatch(/threw away “milk” .* lost to “bread”/);
+  expect(sentenceOf(find("kind:discarded")[0]!, eventLog)).toMatch(/discarded “milk” .* lost to “bread”/);
   expect(sentenceOf(siblings.find("kind:conflict")[0]!, siblings.eventLog)).toMatch(
     /“(red|blue)” and “(red|blue)”/,
   );

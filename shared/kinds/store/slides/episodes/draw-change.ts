@@ -99,7 +99,7 @@ function drawParties(
       .map(([node, { length }]) => ({ node, text: sign + withCommas(length) }));
   const parties = [...countsOf("arrival", "+"), ...countsOf("cleanup", "−")];
   if (parties.length === 0) return;
-  builder.write({ text: "Keys gained and given up", font: fonts.note, fill: "text-2" }, [left, top]);
+  builder.write({ text: "Keys gained and released", font: fonts.note, fill: "text-2" }, [left, top]);
   const columns = Math.floor((right - left) / party.width);
   const room = columns * Math.floor((bottom - top - 22) / party.height);
   const shown = parties.length > room ? parties.slice(0, room - 1) : parties;

@@ -60,7 +60,7 @@ const drawnLevels = (levels: readonly Level[]): Comparison["levels"] =>
 function describeDiff({ pair, keys, differing, unknown, isCounted }: PairDiff, key: Key): string {
   const count =
     isCounted && unknown === 0
-      ? `${withCommas(differing.length)} of ${counted(keys.length, "key")} that both own`
+      ? `${withCommas(differing.length)} of ${counted(keys.length, "key")} that they share`
       : `at least ${counted(differing.length, "key")}; not all their keys are known`;
   return `Just before the repair, ${pair.join(" and ")} differed in ${count}. Their Merkle trees are opened down to ${truncated(key, 40)}.`;
 }

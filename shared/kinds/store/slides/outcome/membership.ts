@@ -35,7 +35,7 @@ function beliefTopics(runs: Runs, node: NodeId, about: NodeId): Topic[] {
       return { value: events.length, events };
     },
     cell: timesText,
-    caveat: "A node suspects another when its pings get no answer in time. Most pings are not drawn.",
+    caveat: "A node suspects another when its pings get no response in time. Most pings are not drawn.",
     sentence: (count) =>
       count === 0
         ? `${node} never declares ${about} dead`

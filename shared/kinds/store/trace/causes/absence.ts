@@ -118,7 +118,7 @@ function departureOf(inquiry: Inquiry, node: string, from: RecordedEvent, to: Re
 const moveStates = {
   join: "still joining the ring",
   leave: "leaving the ring",
-  rebuild: "still being refilled",
+  rebuild: "still resyncing",
 } as const;
 
 const isOver = (move: RecordedEvent): boolean =>

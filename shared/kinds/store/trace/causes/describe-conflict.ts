@@ -200,7 +200,7 @@ function describeUnseen(key: string, side: Side, other: Write): Sentence {
 
 function describeLateness(reason: Reason | null, { at, node, stored }: Write): Sentence {
   if (reason?.kind === "lost")
-    return claiming(", which was lost on its way", is({ id: reason.event }, { type: "lost", peer: node }));
+    return claiming(", which was lost in transit", is({ id: reason.event }, { type: "lost", peer: node }));
   if (reason?.kind !== "late") return remark("");
   const arrival = { id: reason.event };
   return claiming(

@@ -83,7 +83,7 @@ function describeRequested(inquiry: Inquiry, { cause, began, trigger }: Campaign
 
 function describeHandover(inquiry: Inquiry, arrival: RecordedEvent): Reasons {
   const [{ node }, leader] = [arrival, arrival.peer!];
-  const words = `The leader ${leader} handed over to ${node}`;
+  const words = `The leader ${leader} transferred its leadership to ${node}`;
   const handed = is(arrival, { node, peer: leader, name: "TIMEOUT_NOW" });
   const command = commandBehind(inquiry.eventLog, arrival);
   if (command === undefined)

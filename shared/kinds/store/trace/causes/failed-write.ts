@@ -23,7 +23,7 @@ export function describeFailedWrite(
   if (end === undefined || end.at > read.at) return [];
   return [
     claiming(
-      `${version === undefined ? `This ${nounOf(began)}` : `The write of ${version}`} had failed, but took effect all the same.`,
+      `${version === undefined ? `This ${nounOf(began)}` : `The write of ${version}`} had failed, but took effect anyway.`,
       reply
         ? is(reply, { has: { ok: false } })
         : { kind: "none", of: { node: began.node, name: "reply", request }, after: began.id, before: end.id },

@@ -24,7 +24,7 @@ const means: ReadonlyMap<string, string> = new Map([
   ["HINTS", "hinted handoff"],
   ["REPAIR", "anti-entropy"],
   ["REPAIRED", "anti-entropy"],
-  ["HANDOVER", "a handover, because the ring changed"],
+  ["HANDOVER", "rebalancing, because the ring changed"],
 ]);
 
 const unknown = "The write is not among these events.";
@@ -32,7 +32,7 @@ const unknown = "The write is not among these events.";
 /** `stored`: the event at which a node stored the version. */
 export function explainCopy(inquiry: Inquiry, key: Key, stored: RecordedEvent): Draft {
   const write = keyStoryOf(inquiry, key).past.writes.get(detailOf(stored, "stored").dot ?? "");
-  const question = `Where did the copy of ${key} at ${stored.node} come from?`;
+  const question = `Where did the version of ${key} at ${stored.node} come from?`;
   if (write === undefined) return { question, answer: [remark(unknown)], sentences: [inquiry.tell(stored)] };
   return {
     question,
@@ -77,7 +77,7 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): D
   );
   const readers = answers.map(({ node }) => node);
   const answered = claiming(
-    `${listed(readers)} answered the read.`,
+    `${listed(readers)} responded to the read.`,
     is(reply, { has: { answered: readers } }),
   );
   const nothing =
@@ -88,7 +88,7 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): D
           is(reply, { has: { ok: true, ...(fieldOf(reply, "values") && { values: [] }) } }),
         );
   return {
-    question: `Where did the answer to the read of ${flow.key} at ${flow.node} come from?`,
+    question: `Where did the result of the read of ${flow.key} at ${flow.node} come from?`,
     answer:
       writes.length === 0
         ? [...other.answer, nothing]

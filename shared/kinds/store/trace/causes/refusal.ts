@@ -26,7 +26,7 @@ const meanings: ReadonlyMap<string, string> = new Map([
   ["quorum_not_met", "Too few replicas could be reached for the quorum."],
   ["timed_out", "The request timed out."],
   ["unavailable", "No owner of the key could take the request."],
-  ["not_yet", "No replica that answered had all the writes that the client had already seen."],
+  ["not_yet", "No replica that responded had all the writes that the client had already seen."],
   ["out_of_memory", "The node had no memory for more data."],
   ["leaving", "A node that is stopping or leaving takes no new requests."],
   ["bad_quorum", "It asked for a quorum that this cluster cannot form."],
@@ -84,7 +84,7 @@ export function explainWaiting(inquiry: Inquiry, began: RecordedEvent): Draft {
   const found = reasonsFor(inquiry, "timed_out", began, now);
   const past = found.filter(({ byHand }) => byHand?.fate !== "held back");
   const obstacles = [...(namesFault(inquiry, past) ? past : []), ...(awaited?.held ?? [])];
-  const unanswered = claiming(`${node} has not answered yet.`, {
+  const unanswered = claiming(`${node} has not responded yet.`, {
     kind: "none",
     of: { node, name: "reply", request },
     after: began.id,
@@ -105,7 +105,7 @@ function describeFounding({ eventLog }: Inquiry, began: RecordedEvent, end: Reco
   const isBlocked = !isReply(end) || ofReplicas.has(fieldOf(end, "error") ?? "");
   if (!beginsStrong(began) || !isBlocked || eventLog.isPart || isJoined(eventLog)) return [];
   if (eventLog.all.some(({ name, at }) => name === "raft-charter" && at <= began.at)) return [];
-  const words = "The Raft group had to be founded first, which needs every node.";
+  const words = "The Raft group had to be formed first, which needs every node.";
   return [claiming(words, { kind: "none", of: { name: "raft-charter" }, before: began.id })];
 }
 
@@ -156,7 +156,7 @@ function remainsOf({ eventLog }: Inquiry, began: RecordedEvent): Remains {
   const all = request === undefined || began.op === "get" ? [] : eventsOfRequest(eventLog, request);
   const applied = all.find(({ name }) => name === "raft-apply");
   if (applied !== undefined) {
-    const words = `${applied.node} committed the write all the same, so later reads see it.`;
+    const words = `${applied.node} committed the write anyway, so later reads see it.`;
     return {
       describe: () => claiming(words, is(applied, { name: "raft-apply", mentions: [request!] })),
       events: [applied],
@@ -176,7 +176,7 @@ function remainsOf({ eventLog }: Inquiry, began: RecordedEvent): Remains {
   return {
     describe: (some) =>
       claiming(
-        `${nodesOf(some)} stored the ${nounOf(began)} ${some[0] === events[0] ? "all the same, so later reads may see it" : "too"}.`,
+        `${nodesOf(some)} stored the ${nounOf(began)} ${some[0] === events[0] ? "anyway, so later reads may see it" : "too"}.`,
         ...some.map((event) => is(event, { name: "stored", request })),
       ),
     events,

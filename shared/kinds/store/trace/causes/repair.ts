@@ -51,7 +51,7 @@ function explainEnd(inquiry: Inquiry, events: readonly RecordedEvent[]): Draft {
   const { node, name } = events[0]!;
   const sentences = events.map((event) => inquiry.tell(event));
   const question =
-    name === "cleaned-up" ? `Why did ${node} drop its copies?` : `What became of the hints of ${node}?`;
+    name === "cleaned-up" ? `Why did ${node} drop its replicas?` : `What became of the hints of ${node}?`;
   return { question, answer: sentences.slice(0, 1), sentences };
 }
 

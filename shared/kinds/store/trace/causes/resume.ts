@@ -20,7 +20,7 @@ export function explainResume(inquiry: Inquiry, cluster: RecordedEvent): Draft |
   });
   if (listings.length === 0) return null;
   const counts = listings.map((event) => `${withCommas(keysIn(event))} at ${event.node}`);
-  const words = `The nodes began with the data of an earlier session. Eventual keys, deleted ones included: ${listed(counts)}.`;
+  const words = `The nodes began with the data of an earlier recording. Eventual keys, deleted ones included: ${listed(counts)}.`;
   return {
     question: "What did the nodes find on their disks?",
     answer: [claiming(words, is(cluster, { has: { resumed: true } }))],

@@ -46,7 +46,7 @@ function describeAnswers(eventLog: EventLog, flow: RequestFlow, reply: RecordedE
     );
   if (answered.length === 0) return undefined;
   return claiming(
-    `Only ${nodeList(answered)} answered${error === "timed_out" ? " in time" : ""}, ${isNamed ? `but ${letter} was ${wanted}` : "which was not a quorum"}.`,
+    `Only ${nodeList(answered)} responded${error === "timed_out" ? " in time" : ""}, ${isNamed ? `but ${letter} was ${wanted}` : "which was not a quorum"}.`,
     is(reply, { has: { answered } }),
   );
 }
@@ -100,7 +100,7 @@ function describeForward(
   const { eventLog } = inquiry;
   const send = eventLog.event(sent)!;
   const forwarded = claiming(
-    `${from}${owners.includes(from) ? "" : " is not an owner, so it"} forwarded the ${nounOf(began)} to ${to}, and got no answer in time.`,
+    `${from}${owners.includes(from) ? "" : " is not an owner, so it"} forwarded the ${nounOf(began)} to ${to}, and got no response in time.`,
     is(send, { name: "FORWARD", node: from, peer: to }),
   );
   const between = (sender: string, receiver: string, fate?: string) =>

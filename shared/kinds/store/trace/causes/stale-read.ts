@@ -94,7 +94,7 @@ function describeQuorums(inquiry: Inquiry, read: Read, missed: Acknowledged): Re
       ...slowLinks.map(({ answer }) => answer),
       ...keptAway.answer,
       claiming(
-        `The write was acknowledged by ${listed(writers)}, and the read was answered by ${listed(readers)}.`,
+        `The write was acknowledged by ${listed(writers)}, and the read was served by ${listed(readers)}.`,
         ...quorums,
       ),
       ...overlap,
@@ -161,7 +161,7 @@ function standInsOf({ eventLog }: Inquiry, what: "read" | "write", reply: Record
     ({ counted, hintFor, to }) => counted && hintFor !== null && answered.includes(to),
   );
   if (standIns.length === 0) return [];
-  const pairs = new Set(standIns.map(({ to, hintFor }) => `${to} stood in for ${hintFor!}`));
+  const pairs = new Set(standIns.map(({ to, hintFor }) => `${to} was the fallback node for ${hintFor!}`));
   return [
     claiming(
       `The ${what} had a sloppy quorum: ${listed([...pairs])}.`,

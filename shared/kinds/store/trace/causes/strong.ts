@@ -163,7 +163,7 @@ export function explainStrongStaleRead(
         inOrder(missed, began),
       ),
       claiming(
-        `${reply.node} answered from its own copy, which was at ${place(reply)}.`,
+        `${reply.node} responded from its local state, which was at ${place(reply)}.`,
         is(reply, { has: { ok: true } }),
       ),
     ],

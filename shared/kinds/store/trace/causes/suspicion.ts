@@ -55,7 +55,7 @@ export function explainSuspicion(inquiry: Inquiry, belief: RecordedEvent): Draft
         ? say(unrefuted(inquiry, step, earlier), step)
         : say(
             claiming(
-              `${step.node} took the word of ${rumour.peer ?? "another node"}, in a ${rumour.name}: ${about} is ${statusOf(step)}.`,
+              `${step.node} learned from ${rumour.peer ?? "another node"}, in a ${rumour.name}: ${about} is ${statusOf(step)}.`,
               is(rumour, { node: step.node, type: "receive" }),
               is(step, believing(step.node, about, statusOf(step))),
               { kind: "none", of: { node: step.node, type: "receive" }, after: rumour.id, before: step.id },
@@ -140,7 +140,7 @@ function failedProbe(inquiry: Inquiry, suspicion: RecordedEvent): Omit<Draft, "q
       : remark(`The lab does not know whether ${about} was running.`);
   return {
     answer: [
-      claiming(`${node} got no answer from ${about}.`, ...silent),
+      claiming(`${node} got no response from ${about}.`, ...silent),
       truth,
       ...claimedCause(eventLog, slowness, suspicion),
     ],

@@ -33,9 +33,9 @@ export function explainWipe(inquiry: Inquiry, wipe: RecordedEvent): Draft {
   const isWipe = is(wipe, { name: "wipe", has: { node } });
   const lack =
     start === undefined
-      ? remark("A node is refilled only when it starts again.")
+      ? remark("A node resyncs only when it starts again.")
       : claiming(
-          `${duration(until - wipe.at)} after the wipe, it had no copy of ${nameKeys(missing)}.`,
+          `${duration(until - wipe.at)} after the wipe, it had no replica of ${nameKeys(missing)}.`,
           isWipe,
         );
   return {
@@ -54,7 +54,7 @@ export function explainWipe(inquiry: Inquiry, wipe: RecordedEvent): Draft {
 function describeContents(node: string, { keys, isComplete }: Wiped): string {
   if (keys.length === 0)
     return isComplete ? `${node} stored no eventual key.` : `It is not known which keys ${node} stored.`;
-  return `${node} lost its copy of ${isComplete ? "" : "at least "}${counted(keys.length, "key")}: ${nameKeys(keys)}.`;
+  return `${node} lost its replica of ${isComplete ? "" : "at least "}${counted(keys.length, "key")}: ${nameKeys(keys)}.`;
 }
 
 function describeReturns(wipe: RecordedEvent, { returns }: Wiped): Sentence[] {
@@ -78,6 +78,6 @@ function describeLosses({ eventLog }: Inquiry, wipe: RecordedEvent): Sentence[] 
   );
   if (losses.length === 0) return [];
   const keys = nameKeys([...new Set(losses.flatMap(({ subject }) => subject.key ?? []))]);
-  const words = `The disk had the last copy of ${counted(losses.length, "acknowledged write")} of ${keys}.`;
+  const words = `The disk had the last replica of ${counted(losses.length, "acknowledged write")} of ${keys}.`;
   return [claiming(words, ...losses.map(({ events }) => inOrder({ id: events[1]! }, wipe)))];
 }

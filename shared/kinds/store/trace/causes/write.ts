@@ -117,7 +117,7 @@ function describeStores(
   if (repeated !== undefined)
     return [
       claiming(
-        "It had been carried out before under the same token, so nothing was written.",
+        "It had been executed before with the same idempotency token, so nothing was written.",
         is(repeated, { name: "repeated" }),
       ),
     ];
@@ -127,7 +127,7 @@ function describeStores(
   if (early.length === 0) return [];
   return [
     claiming(
-      `${nodesOf(early)} stored the ${nounOf(reply)}${late.length > 0 ? ` before the client was answered, and ${nodesOf(late)} afterwards` : ""}.`,
+      `${nodesOf(early)} stored the ${nounOf(reply)}${late.length > 0 ? ` before the response to the client, and ${nodesOf(late)} afterwards` : ""}.`,
       ...stores.map((each) => is(each, { name: "stored", request: reply.request })),
       ...late.map((each) => inOrder(reply, each)),
     ),

@@ -34,7 +34,7 @@ export function quorumDecisions(eventLog: EventLog, step: readonly RecordedEvent
     const reason = error === undefined ? whyReached(count) : whyMissed(count, error);
     if (reason === null) return [];
     const kind = error === undefined ? "quorum-reached" : "quorum-missed";
-    const action = error === undefined ? `answers ${answerOf(event)}` : `fails the ${nounOf(event)}`;
+    const action = error === undefined ? `responds ${answerOf(event)}` : `fails the ${nounOf(event)}`;
     const facts = [error ?? valuesOf(event)?.toSorted(), ...groundsOf(count, error)];
     const signature = JSON.stringify([kind, event.node, askedFor(eventLog, event), ...facts]);
     const winner = error === undefined && event.op === "get" ? readWinner(eventLog, event) : null;
@@ -99,7 +99,7 @@ const valuesOf = (event: RecordedEvent): readonly string[] | undefined =>
 function answerOf(event: RecordedEvent): string {
   if (event.op !== "get") return "ok";
   const values = valuesOf(event);
-  if (values === undefined) return "the read";
+  if (values === undefined) return "to the read";
   if (values.length === 0) return "that there is no value";
   return values.length > 3 ? `with ${values.length} values` : listed(values.toSorted().map(quoted));
 }
@@ -107,10 +107,10 @@ function answerOf(event: RecordedEvent): string {
 const ruleOf = ({ isRead, needed }: Count): string => `${isRead ? "R" : "W"} is ${needed}`;
 
 const countedNodes = ({ answered, standIns }: Count): string =>
-  listed(answered.map((node) => (standIns.includes(node) ? `the stand-in ${node}` : node)));
+  listed(answered.map((node) => (standIns.includes(node) ? `the fallback node ${node}` : node)));
 
 const whoAnswered = (count: Count): string =>
-  `${countedNodes(count)} ${hasOrHave(count.answered)} ${count.isRead ? "answered" : "stored it"}`;
+  `${countedNodes(count)} ${hasOrHave(count.answered)} ${count.isRead ? "responded" : "stored it"}`;
 
 /** Other nodes may have stored a write too: an acknowledgement may be lost, and a hint may not count. */
 const tooFewCounted = (count: Count): string =>
@@ -127,15 +127,15 @@ function whyReached(count: Count): string {
 /** Null for an error that is not about the answers, such as a bad value. */
 function whyMissed(count: Count, error: string): string | null {
   const { isRead, needed, answered, silent, unavailable, holdersNeeded, isRingChanging } = count;
-  if (error === "not_yet" && isRead) return "no answer has all writes that the client's session has seen";
+  if (error === "not_yet" && isRead) return "no response has all writes that the client's session has seen";
   if (error !== "timed_out" && error !== "quorum_not_met") return null;
   if (count.isBeforeWrite)
     return `a write with a token reads first, ${ruleOf(count)}, and ${tooFewCounted(count)}`;
   const away = `${listed(unavailable)} ${unavailable.length === 1 ? "is" : "are"} not available`;
-  const late = `no answer has come from ${listed(silent, "or")} in time`;
+  const late = `no response has come from ${listed(silent, "or")} in time`;
   if (error === "timed_out") {
     if (answered.length < needed) {
-      return `${ruleOf(count)}, but ${tooFewCounted(count)}, and ${silent.length === 0 ? "its time is up" : late}`;
+      return `${ruleOf(count)}, but ${tooFewCounted(count)}, and ${silent.length === 0 ? "it has timed out" : late}`;
     }
     if (holdersNeeded > 0) return `${holdersOf(count)}, and too few confirmations have come in time`;
     return isRingChanging && silent.length > 0 ? `the ring is changing, and ${late}` : null;
@@ -158,7 +158,7 @@ function tableOf(count: Count): Compared {
   return {
     title: ruleOf(count),
     columns: nodes.map((node) => ({ node: node as NodeId })),
-    rows: [{ role: isRead ? "answered" : "confirmed", cells }],
+    rows: [{ role: isRead ? "responded" : "confirmed", cells }],
   };
 }
 
@@ -176,7 +176,7 @@ function forwardFailed(
   );
   if (last?.type !== "send" || last.name !== "FORWARD") return null;
   const action = `fails the ${nounOf(reply)}`;
-  const reason = `it has forwarded it to ${last.peer}, whose answer has not come in time`;
+  const reason = `it has forwarded it to ${last.peer}, whose response has not come in time`;
   const signature = JSON.stringify(["forward-failed", node, askedFor(eventLog, reply), last.peer]);
   return { kind: "forward-failed", event: reply, action, reason, signature, ends: "request" };
 }

@@ -125,7 +125,7 @@ function whyReplaced(merge: Case, dropped: readonly string[]): string {
   if (newer.length > 0)
     return `${got.length === 1 ? "the new version" : named(newer)}${source} ${hasOrHave(newer)} seen ${old}`;
   if (writes.strategy === "server-vectors") return `the new version vector${source} covers ${old}`;
-  return `the copy${source} counts ${named(dropped)} as replaced`;
+  return `the received state${source} counts ${named(dropped)} as replaced`;
 }
 
 function lastWriteWon(merge: Case, step: readonly RecordedEvent[]): Verdict {
@@ -156,7 +156,7 @@ function lastWriteWon(merge: Case, step: readonly RecordedEvent[]): Verdict {
 function partMerged({ key, got, source, isIgnored, writes }: Case): Verdict {
   if (isIgnored) {
     const reason = "it has seen all writes in it";
-    return { kind: "version-known", action: `ignores a copy of ${key}${source}`, reason };
+    return { kind: "version-known", action: `ignores a version of ${key}${source}`, reason };
   }
   const what = got.length > 1 ? `${got.length} writes` : "a write";
   const reason = `its strategy “${writes.strategy}” makes one value of all writes`;

@@ -22,7 +22,9 @@ export function writeDecisions(eventLog: EventLog, step: readonly RecordedEvent[
     const reason = target === undefined ? null : reasonOfHint(event, target, step);
     if (reason === null) return [];
     const what =
-      isMerged(writes.strategy) || dots.length === 0 ? `a copy of ${key}` : versionsNamed(writes, dots, at);
+      isMerged(writes.strategy) || dots.length === 0
+        ? `a version of ${key}`
+        : versionsNamed(writes, dots, at);
     const signature = JSON.stringify(["hint-kept", node, key, target, versionsSigned(writes, dots, at)]);
     return [{ kind: "hint-kept", event, action: `keeps ${what} as a hint for ${target}`, reason, signature }];
   });

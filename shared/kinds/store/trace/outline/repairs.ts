@@ -25,7 +25,7 @@ const repairs: ReadonlySet<Reason> = new Set(["hinted handoff", "anti-entropy", 
 
 const headings: Readonly<Record<Upkeep, string>> = {
   repair: "Repair",
-  handover: "Handover",
+  handover: "Rebalancing",
   cleanup: "Cleanup",
   hint: "Hint delivered",
 };

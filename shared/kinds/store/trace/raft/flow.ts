@@ -129,7 +129,7 @@ function wayOfWrite(lanes: Lanes, request: RequestId, events: readonly RecordedE
   }
   const sent = named("APPEND").filter(({ at }) => at <= (decided?.at ?? Infinity));
   for (const ofTerm of Map.groupBy(sent, (send) => numberIn(send, "term")).values())
-    steps.push(...lanes.round(ofTerm, "copy to", covers, decided));
+    steps.push(...lanes.round(ofTerm, "replicate to", covers, decided));
   if (decided !== undefined) steps.push(local(`${decided.node} commits it`, decided));
   const learned = commits.find(({ node }) => node === origin);
   if (learned !== undefined && learned !== decided)

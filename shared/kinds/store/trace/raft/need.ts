@@ -62,7 +62,7 @@ export function strongNeedOf(eventLog: EventLog, request: OpenRequest): Need {
       !running.some((member) => member.term >= own.term && mayLead(member, pending));
     return {
       label: needsCommand ? "waits for a leader: start an election" : "waits for a leader",
-      sentence: `${began.node} knows no leader that is in office, and waits for the result of an election.${needsCommand ? " Elections are manual, so start one." : ""}`,
+      sentence: `${began.node} knows no current leader, and waits for the result of an election.${needsCommand ? " Elections are manual, so start one." : ""}`,
       helpful: deliverable,
       needsCommand,
     };
@@ -70,7 +70,7 @@ export function strongNeedOf(eventLog: EventLog, request: OpenRequest): Need {
   const need = began.op === "get" ? readNeed(flow, leader, now.at) : writeNeed(request, leader);
   return {
     label: `waits for the leader ${leader.node}`,
-    sentence: `The leader ${leader.node} has not taken the request on yet.`,
+    sentence: `The leader ${leader.node} has not accepted the request yet.`,
     ...need,
     helpful,
   };
@@ -95,7 +95,7 @@ const newsNeed = (began: RecordedEvent, { node }: RecordedEvent): Words =>
   began.op === "get"
     ? {
         label: "waits for the read index",
-        sentence: `${node} has confirmed the read. ${began.node} needs that answer, and the log up to its index.`,
+        sentence: `${node} has confirmed the read. ${began.node} needs that response, and the log up to its index.`,
       }
     : {
         label: "waits to hear of the commit",
@@ -128,7 +128,7 @@ function writeNeed({ began, events }: OpenRequest, leader: RaftMember): Words | 
       sentence: `The leader ${leader.node} has not committed the entry yet.`,
     };
   return {
-    label: `waits, ${have} of ${needed} copies for a majority`,
-    sentence: `The leader ${leader.node} has counted ${have} of the ${needed} copies that make a majority.`,
+    label: `waits, ${have} of ${needed} acks for a majority`,
+    sentence: `The leader ${leader.node} has counted ${have} of the ${needed} acks that make a majority.`,
   };
 }

@@ -51,11 +51,11 @@ function localSentence(event: RecordedEvent): string | null {
     case "raft-recovery":
       return `${node} follows an operator's recovery, and goes on in generation ${numberIn(event, "generation")} of the Raft groups.`;
     case "raft-rival":
-      return `${node} met ${detail.node ?? "?"}, whose Raft groups were founded apart from its own.`;
+      return `${node} met ${detail.node ?? "?"}, whose Raft groups were formed separately from its own.`;
     case "raft-request":
       return `A client sent ${node} a strong request: ${detail.text ?? "?"}.`;
     case "raft-reply":
-      return `${node} answered the client: the request ${detail.ok === true ? "is done" : `failed (${(detail.error ?? "?").replaceAll("_", " ")})`}.`;
+      return `${node} responded to the client: the request ${detail.ok === true ? "is done" : `failed (${(detail.error ?? "?").replaceAll("_", " ")})`}.`;
     default:
       return null;
   }
@@ -71,7 +71,7 @@ function roleSentence(event: RecordedEvent): string {
     case "candidate":
       return `${node} is a candidate in term ${term}, and votes for itself.`;
     case "pre-candidate":
-      return `${detail.timeout === 0 ? `${node} starts an election` : `The election timer of ${node} ran out`}. It asks whether it could win term ${term + 1}.`;
+      return `${detail.timeout === 0 ? `${node} starts an election` : `The election timer of ${node} expired`}. It asks whether it could win term ${term + 1}.`;
     case "follower":
       if (leader !== null) return `${node} follows ${leader} in term ${term}.`;
       return `${node} is a follower in term ${term} and knows no leader.${vote === null || vote === node ? "" : ` It has voted for ${vote}.`}`;
@@ -120,7 +120,7 @@ function meaning(event: RecordedEvent): string | null {
     case "SNAPSHOT_ACK":
       return `The follower asks for chunk ${of("next") + 1} of the snapshot.`;
     case "TIMEOUT_NOW":
-      return "The leader hands over, and asks the follower to start an election at once.";
+      return "The leader transfers its leadership, and asks the follower to start an election at once.";
     case "NOT_READY":
       return "The follower cannot take over the leadership yet.";
     case "STALE_TERM":

@@ -7,7 +7,7 @@ const carriers: Readonly<Record<Carrier, readonly [one: string, many: string]>> 
   comparison: ["a comparison", "comparison"],
   write: ["a new write", "new writes"],
   log: ["the log", "the log"],
-  handover: ["a handover", "a handover"],
+  handover: ["a key transfer", "key transfer"],
   other: ["another change", "other changes"],
 };
 

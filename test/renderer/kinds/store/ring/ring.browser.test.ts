@@ -76,7 +76,7 @@ describe("ring and cluster", () => {
 
     await page.getByRole("list", { name: "Keys that move" }).getByRole("button").click();
     await progress.waitFor({ state: "detached" });
-    await page.getByText(/^Handover/).click();
+    await page.getByText(/^Rebalancing/).click();
     await drawn("ring", "has arrived").waitFor();
     expect([...axe.found, ...real.complaints]).toEqual([]);
   });

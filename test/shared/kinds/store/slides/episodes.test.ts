@@ -31,7 +31,9 @@ describe("the page and the slide", () => {
     watched.lab.act({ name: "add", value: asNodeId("E") });
     watched.lab.run(3_000);
     const { size } = watched.onDisk(asNodeId("E"));
-    for (const text of ["E added", "Handover"].flatMap((title) => exported(watched.eventLog, title).texts)) {
+    for (const text of ["E added", "Rebalancing"].flatMap(
+      (title) => exported(watched.eventLog, title).texts,
+    )) {
       expect(text).toContain("E joins, and takes arcs from all others");
       expect(text).toContain(`${size} of ${size} keys have arrived ${size} old replicas left`);
     }
@@ -74,7 +76,7 @@ describe("the page and the slide", () => {
     const { texts, story } = exported(watched.eventLog, "Disk of C wiped");
     for (const text of texts) {
       expect(text).toMatch(
-        new RegExp(`C lost its copy of ${size} keys.* got back ${size} keys by a handover`),
+        new RegExp(`C lost its replica of ${size} keys.* got back ${size} keys by key transfer`),
       );
       expect(text).not.toContain("so not opened");
       expect(text).toContain(`opened down to ${story.key}.`);

@@ -23,7 +23,7 @@ function played(loss: Detail, ...answers: string[]) {
 
 it("says that more answers were lost than `times`, and names each `after` that bounds them", () => {
   expect(lossesBeyondTimes(played({ times: 1 }, "EVAL unknown", "INCR write").faults)).toEqual([
-    'The fault "lose the next answer after a write" lost 2 responses, because a possible write does not use up "times". To lose only 1, add "after: EVAL" or "after: INCR".',
+    'The fault "lose the next response after a write" lost 2 responses, because a possible write does not use up "times". To lose only 1, add "after: EVAL" or "after: INCR".',
   ]);
 });
 

@@ -99,7 +99,7 @@ describe("why, for real servers", () => {
     );
     expect(path(write, read)).toMatch(/^No: they are concurrent/);
     run.local("A", "misbehaved", { kind: "bypass", text: "A dials B directly." });
-    expect(path(write, read)).toMatch(/^Not known: .* nodes talk past the lab/);
+    expect(path(write, read)).toMatch(/^Not known: .* some traffic bypasses the lab/);
   });
 
   it("is not limited by an unknown sender that comes later", () => {

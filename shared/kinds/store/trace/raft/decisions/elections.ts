@@ -64,7 +64,7 @@ function campaignReason({ cause, was, granted }: Decided<"campaign">): string {
     case "pre-vote":
       return `${listedNodes(granted)} would vote for it, which is a majority`;
     case "handover":
-      return "the leader hands over to it";
+      return "the leader transfers its leadership to it";
     case "founded":
       return "the group is new, and it is the first in turn";
     case "ordered":
@@ -122,7 +122,7 @@ export function retreatWording(decided: Decided<"retreat">, node: NodeId): Wordi
     ...(isCompared && { compared: comparedTerms(node, term, other, otherTerm) }),
   };
   if (was === "leader") return { kind: "stepped-down", action: "steps down", ...why };
-  const action = `gives up its ${was === "candidate" ? "election" : "pre-vote"}`;
+  const action = `abandons its ${was === "candidate" ? "election" : "pre-vote"}`;
   return { kind: "election-given-up", action, ends: "election", ...why };
 }
 
@@ -140,8 +140,8 @@ export function staleWording(
     };
   return {
     kind: "answer-ignored",
-    action: `ignores the answer of ${nodeOf(from)}`,
-    reason: `the answer is from term ${term}, which is over`,
+    action: `ignores the response of ${nodeOf(from)}`,
+    reason: `the response is from term ${term}, which is over`,
     compared,
   };
 }

@@ -85,7 +85,7 @@ export function resentWording({ to, entries, refused }: Decided<"entries-resent"
   return {
     kind: "entries-resent",
     action: `sends ${describeSpan(entries)} to ${follower} again`,
-    reason: `${follower} has answered a later heartbeat, but no acknowledgement has come`,
+    reason: `${follower} has responded to a later heartbeat, but no acknowledgement has come`,
   };
 }
 

@@ -9,14 +9,14 @@ export const confirmedWording = ({ answered }: Decided<"read-confirmed">): Wordi
   action: "confirms the read",
   reason:
     answered === undefined
-      ? "its lease as leader has not run out"
+      ? "its lease as leader has not expired"
       : `${nodesHave(answered)} confirmed that it still leads, which is a majority`,
   ends: "request",
 });
 
 export const localReadWording: Wording = {
   kind: "read-locally",
-  action: "answers from its own copy",
+  action: "responds from its local state",
   reason: "reads are local, so it asks no other node",
   ends: "request",
 };
@@ -36,20 +36,20 @@ export const proposedAgainWording = (
 function failureReason({ cause, isRead, leader, holders }: Decided<"request-failed">, node: NodeId): string {
   switch (cause) {
     case "not-founded":
-      return "the Raft group was not founded in time";
+      return "the Raft group was not formed in time";
     case "not-leader":
       return "it is not the leader, and the client forbids forwarding";
     case "no-leader":
-      return "the time is up, and it knows no leader";
+      return "the request has timed out, and it knows no leader";
     case "compare":
-      return "the key does not have what the client expects";
+      return "the key does not have the value or version that the client expects";
     case "snapshot":
       return "it has caught up by a snapshot, which does not say whether the write is in it";
     case "left":
       return "it has left the Raft group";
     case "timeout":
       if (holders !== undefined)
-        return `the time is up, and it counts its entry only at ${listedNodes(holders)}`;
+        return `the request has timed out, and its entry is acknowledged only by ${listedNodes(holders)}`;
       if (nodeIn(leader) !== node)
         return `no confirmation has come from the leader ${nodeIn(leader)} in time`;
       return isRead ? "it could not confirm in time that it still leads" : "it could not commit it in time";
@@ -58,7 +58,7 @@ function failureReason({ cause, isRead, leader, holders }: Decided<"request-fail
 
 export function failedWording(decided: Decided<"request-failed">, node: NodeId): Wording {
   const { cause, isRead } = decided;
-  const verb = cause === "not-leader" || cause === "compare" ? "refuses" : "gives up";
+  const verb = cause === "not-leader" || cause === "compare" ? "refuses" : "abandons";
   return {
     kind: "request-failed",
     action: `${verb} the ${isRead ? "read" : "write"}`,

@@ -57,8 +57,8 @@ const readsNothing: Act = (trace) => {
 };
 
 it("begins with the cut, also when the second client had read nothing", () => {
-  const cause = "The network was cut between them, so neither write knew of the other.";
-  const chain = ["The lab cut the network: A | B.", "A client wrote “milk” at A."];
+  const cause = "A partition separated them, so neither write knew of the other.";
+  const chain = ["The lab partitioned the network: A | B.", "A client wrote “milk” at A."];
   expect(explained({ before: cut })).toEqual([
     cause,
     ...chain,
@@ -82,7 +82,7 @@ it.each<[string, Story]>([
   ],
   ["The second write did not have “milk” in its context", { before: cut, context: [] }],
   ["The second write did not have “milk” in its context", { before: cut, context: [], discarded: "milk" }],
-  ["The network was cut between them", { before: cut, context: [], discarded: "eggs" }],
+  ["A partition separated them", { before: cut, context: [], discarded: "eggs" }],
   ["The message from A to B was lost", { between: (trace) => trace.lost("copy", "loss") }],
   ["B took “eggs” before it had “milk”, which arrived 1 ms later", { after: arrives }],
   ["The second write did not have “milk” in its context", { between: arrives, context: ["A:1"] }],

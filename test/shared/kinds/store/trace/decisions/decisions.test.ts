@@ -73,7 +73,7 @@ it.each([
   await by.get(node);
   await by.deliver(`ask ${node}>${3 - node}`, "answer");
   expect((await shownBy(by)).sentences).toContain(
-    `node-${node} answers “1”: node-1 and node-2 have answered, and R is 2; ${why}.`,
+    `node-${node} responds “1”: node-1 and node-2 have responded, and R is 2; ${why}.`,
   );
 });
 
@@ -97,7 +97,7 @@ it("says who has not answered, and who is not available", async () => {
   await by.lab.call("node.kill", { node: "node-3" });
   await by.get(1, { r: 3 });
   expect((await shownBy(by)).sentences.slice(-2)).toEqual([
-    "node-1 fails the write: W is 3, but it counts only node-1 and node-2, and no answer has come from node-3 in time.",
+    "node-1 fails the write: W is 3, but it counts only node-1 and node-2, and no response has come from node-3 in time.",
     "node-1 fails the read: R is 3, but node-3 is not available.",
   ]);
 });

@@ -49,13 +49,13 @@ function judgeAnswer(
   if (decision === undefined)
     return count(`failures without a decision: ${outcome.ok ? "" : outcome.error.code}`);
   const { action, reason } = decision;
-  expectEqual("outcome", action.startsWith("answers"), outcome.ok);
+  expectEqual("outcome", action.startsWith("responds"), outcome.ok);
   const said = /[RW] is (\d+)/.exec(reason)?.[1];
   // The read before a write has the cluster's R.
   const needed = reason.includes("reads first") ? usualQuorum : asked;
   if (said !== undefined) expectEqual("quorum", Number(said), needed);
   const [, yes] =
-    (outcome.ok ? /^(.*?) ha(?:s|ve) (?:stored it|answered)\b/ : /it counts only (.*?)(?:, and |$)/).exec(
+    (outcome.ok ? /^(.*?) ha(?:s|ve) (?:stored it|responded)\b/ : /it counts only (.*?)(?:, and |$)/).exec(
       reason,
     ) ?? [];
   const counted = nodesIn(yes);
@@ -72,7 +72,7 @@ function judgeAnswer(
     if (named.length > 0 || action.endsWith("no value"))
       expectEqual("values", [...new Set(named)], [...new Set(values)].sort());
   } else if (yes !== undefined) expectEqual("too few answers", counted.length < needed, true);
-  const [, late] = /no answer has come from (.*) in time/.exec(reason) ?? [];
+  const [, late] = /no response has come from (.*) in time/.exec(reason) ?? [];
   expectEqual(
     "late nodes that are counted",
     nodesIn(late).filter((node) => counted.includes(node)),

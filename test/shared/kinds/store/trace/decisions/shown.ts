@@ -81,7 +81,7 @@ export async function showSiblings(by: Instructor): Promise<void> {
   expect(shown.sentences.slice(-5)).toEqual([
     "node-1 replaces “bread” with “milk”: the new version has seen the old one.",
     "node-2 replaces “bread” with “milk”: the new version has seen the old one.",
-    "node-1 answers ok: node-1 and node-2 have stored it, and W is 2.",
+    "node-1 responds ok: node-1 and node-2 have stored it, and W is 2.",
     "node-3 replaces “bread” with “eggs”: the new version has seen the old one.",
     "node-3 keeps both: neither version has seen the other.",
   ]);

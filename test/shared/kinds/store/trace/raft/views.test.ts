@@ -178,6 +178,8 @@ describe("why, for strong keys", () => {
 
   it("finds stale reads only when reads skip the leader", () => {
     expect(asked(inquiry, "stale read")).toEqual([]);
-    expect(asked(stormy("local"), "stale read")[0]?.explain().answer).toContain("answered from its own copy");
+    expect(asked(stormy("local"), "stale read")[0]?.explain().answer).toContain(
+      "responded from its local state",
+    );
   });
 });

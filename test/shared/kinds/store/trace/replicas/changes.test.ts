@@ -74,9 +74,9 @@ it("the outline has each effect after its cause", async () => {
     expect.stringContaining("eggs"),
     "Conflict in key-0",
     "node-4 added",
-    expect.stringMatching(/^Handover: \d+ keys to node-4$/),
+    expect.stringMatching(/^Rebalancing: \d+ keys to node-4$/),
     "node-5 added",
-    expect.stringMatching(/^Handover: \d+ keys to node-5$/),
+    expect.stringMatching(/^Rebalancing: \d+ keys to node-5$/),
     expect.stringMatching(/^Cleanup: \d+ keys from nodes /),
   ]);
 });

@@ -107,7 +107,7 @@ function isCampaignTrue(
   if (after.role === "follower" || numbersIn(action)[0] !== wanted) return false;
   if (reason.includes("would vote"))
     return same(nodesIn(reason), supporters) && isMajority(after, supporters);
-  if (reason.includes("hands over")) return got?.kind === "TIMEOUT_NOW";
+  if (reason.includes("transfers its leadership")) return got?.kind === "TIMEOUT_NOW";
   if (reason.includes("told to")) return step.input.kind === "request" || step.input.kind === "command";
   if (reason.includes("is new")) return before.term === 0;
   if (step.input.kind !== "tick") return false;
@@ -394,7 +394,7 @@ export function raftFindings(run: WatchedRun<Member[]>, counts = new Map<string,
     for (const decision of step.decisions) {
       const { kind, action, reason, event } = decision;
       countInto(counts, kind);
-      const isBorneOut = reason.includes("not founded")
+      const isBorneOut = reason.includes("not formed")
         ? turns.length === 0
         : groupsOf(decision).some((turn) => isTrue(decision, turn));
       if (!isBorneOut) findings.push(`false at event ${event.id}: ${node} ${action}: ${reason}`);

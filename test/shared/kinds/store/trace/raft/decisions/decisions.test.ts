@@ -95,7 +95,7 @@ describe("figure 8", () => {
         "node-2 overwrites entry 3 (v2): its entry 3 is from term 1, and the leader's from term 2.",
       ]),
     );
-    expect([...outcomesIn(run).values()]).toEqual(["no answer, overwritten", "no answer"]);
+    expect([...outcomesIn(run).values()]).toEqual(["no response, overwritten", "no response"]);
   });
 
   it.each(
