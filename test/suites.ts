@@ -24,7 +24,7 @@ const patterns = {
   quick: [
     "test/{shared,renderer,project}/**/*.test.ts",
     "test/boundaries.test.ts",
-    "test/docs/{manual,reference}.test.ts",
+    "test/docs/{manual,reference,words}.test.ts",
     "test/main/kinds/real-runs.test.ts",
     "test/main/storage/log/{memory,file,sqlite}-log.test.ts",
     "test/main/storage/clocks/vector-clock-store.test.ts",

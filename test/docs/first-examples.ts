@@ -9,8 +9,8 @@ interface FirstExample extends Marks {
 
 /** The page of each, and how its line begins there. */
 const places = {
-  lab: ["README.md", "lightcone lab"],
-  export: ["README.md", "lightcone export 12-quorum-not-linearizable"],
+  lab: ["docs/guides/break-and-measure.md", "lightcone lab"],
+  export: ["docs/guides/teach-causality.md", "lightcone export 12-quorum-not-linearizable"],
   hunt: ["docs/hunts.md", "lightcone hunt raft-figure-8"],
   run: ["docs/systems.md", "lightcone run redis-sentinel-loses-writes"],
 } as const;

@@ -34,6 +34,7 @@ import {
 import { animation, writeOtherKeys } from "./animation.ts";
 import { firstApplication } from "./first-application.ts";
 import { tryHunt, tryLesson, tryServer } from "./first-examples.ts";
+import { exportDialog, restart } from "./guides.ts";
 import { joined } from "./joined.ts";
 import { systemProof } from "./system-proof.ts";
 
@@ -507,6 +508,8 @@ export const scenes: readonly Scene[] = [
   outline,
   requests,
   labByHand,
+  restart,
+  exportDialog,
   merkle,
   raft,
   register,

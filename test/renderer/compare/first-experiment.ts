@@ -1,4 +1,4 @@
-/** The clicks of docs/tutorials/first-experiment.md, for its test and its pictures. */
+/** The clicks of the experiment in docs/guides/break-and-measure.md, for its test and its pictures. */
 import type { Locator, Page } from "playwright-core";
 import { loadMenu, outlineRow } from "../shell/ways.ts";
 
@@ -8,7 +8,7 @@ const click = (within: Page | Locator, name: string): Promise<void> =>
 export const settingsForm = (page: Page): Locator => page.getByRole("dialog", { name: "Try other settings" });
 export const settingsTable = (page: Page): Locator => page.getByRole("main", { name: "Other settings" });
 
-/** Steps 1 and 2. `wait` stands for the seconds that the reader lets pass before, during and after the cut. */
+/** As far as the fault table. `wait` stands for the seconds that the reader lets pass before, during and after the cut. */
 export async function cutUnderLoad(page: Page, wait: (isCut: boolean) => Promise<unknown>): Promise<void> {
   const bar = page.getByRole("region", { name: "Lab controls" });
   await click(bar, "Real speed");

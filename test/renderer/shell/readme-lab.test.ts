@@ -1,4 +1,4 @@
-/** The README's walk through the live lab: the real command, five real nodes, and a real browser. */
+/** The conflict of docs/guides/share-a-recording.md: the real command, five real nodes, and a real browser. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { isBrowserMissing, launchBrowser } from "../../browser.ts";

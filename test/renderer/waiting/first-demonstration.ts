@@ -1,4 +1,4 @@
-/** The clicks of docs/tutorials/first-demonstration.md, for its test and its pictures. */
+/** The clicks of the demonstration in docs/guides/teach-causality.md, for its test and its pictures. */
 import type { Page } from "playwright-core";
 import { atStep, choice, enterByHand, goBack, holdingsOf, sendWrite } from "./ways.ts";
 

@@ -1,0 +1,40 @@
+/** A conflict in the export dialog, and a restart with its recovery, as the guides make them. */
+import { outlineRow } from "../../renderer/shell/ways.ts";
+import { cutOffTwo, write } from "../../renderer/timeline/story/by-hand.ts";
+import type { Scene } from "./scenes.ts";
+
+export const exportDialog: Scene = {
+  pictures: ["export"],
+  flags: ["--pace=slow"],
+  size: [1280, 760],
+  async play({ page, lab, take }) {
+    await cutOffTwo(page);
+    await write(page, "node-1", "milk");
+    await write(page, "node-5", "eggs");
+    await lab.call("partition.heal", {});
+    await outlineRow(page, "Conflict in cart").waitFor();
+    await page.getByRole("button", { name: "Export", exact: true }).click();
+    await page.getByRole("menuitem", { name: "PDF…" }).click();
+    const dialog = page.getByRole("dialog");
+    await dialog.getByRole("button", { name: "Next" }).click();
+    await dialog.getByText("Version vectors of cart").waitFor();
+    await take("export", dialog);
+  },
+};
+
+export const restart: Scene = {
+  pictures: ["restart"],
+  flags: ["--pace=real"],
+  size: [1280, 820],
+  async play({ page, lab, take }) {
+    await lab.call("data.put", { node: "node-1", key: "cart", value: "bread", w: 3 });
+    await lab.call("node.kill", { node: "node-2" });
+    await page.waitForTimeout(4_000);
+    await lab.call("data.put", { node: "node-1", key: "cart", value: "milk" });
+    await page.waitForTimeout(3_000);
+    await lab.call("node.restart", { node: "node-2" });
+    await outlineRow(page, "node-2 restarted").click();
+    await page.locator("[data-details]").getByText("Hinted handoff from").waitFor();
+    await take("restart");
+  },
+};
