@@ -209,7 +209,7 @@ function checkExports({ eventLog, outages }: Played): void {
       const isKilledNext = outages.some((each) => each.node === node && each.from === to);
       const lane = `participant (?:"${node}" as )?(n\\d)(?: as ${node})?\\n`;
       const end =
-        status === "killed" ? "over \\1\\b.*restart" : `${node} ${isKilledNext ? "killed" : "goes on"}`;
+        status === "killed" ? "over \\1\\b.*restart" : `${node} ${isKilledNext ? "killed" : "resumes"}`;
       const inner = locals.filter(({ at }) => from < at && at < to);
       const within = (event: RecordedEvent) => event === inner[0] || event === inner.at(-1);
       const note = new RegExp(`${lane}[^]*${name}[^]*${end}`);
