@@ -1,6 +1,9 @@
 /**
  * Episodes: the parts of a session that can have a page in its export. Each row of the outline is one, and so is each
  * group of findings with one cause, and each note of a reader. Pages, slides and the web page are made from one choice.
+ *
+ * In the default choice, each kind of finding gets one page before any kind gets a second, beginning with violations and
+ * lost writes. So one lost write and ten conflicts give pages for the lost write and six conflicts.
  */
 import type { Note } from "../../contract/annotations.ts";
 import { badInput } from "../../contract/errors.ts";

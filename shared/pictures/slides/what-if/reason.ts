@@ -1,7 +1,9 @@
 /**
  * The reason below the headline of a what-if. It is the first of these that there is:
- * 1. the first decision after the change, on the way to the result, that the lesson's run lacks;
- * 2. the decision that ends the changed message's request or election;
+ * 1. the first decision after the change, on the way to the result, that the lesson's run and the control lack. One
+ *    that reaches the result only through gossip comes last;
+ * 2. the decision that ends the changed message's request or election. If the result has changed, this decision must be
+ *    in its causal past;
  * 3. Why's checked sentences.
  */
 import type { RecordedEvent } from "../../../events/event.ts";
