@@ -20,7 +20,7 @@ const patterns = {
     "test/broken/systems/recorded.test.ts",
     "test/broken/sound.test.ts",
   ],
-  /** `npm test`: the pure code, the stores' contracts, one real run of each kind of node, and the README's live lab. */
+  /** `npm test`: the pure code, the stores' contracts, one real run of each kind of node, and a walk through the live lab. */
   quick: [
     "test/{shared,renderer,project}/**/*.test.ts",
     "test/boundaries.test.ts",
