@@ -18,6 +18,7 @@ import type { MenuEntry } from "../base/ui/menu.tsx";
 import { tellProblem } from "../base/ui/refusal.tsx";
 import { act } from "./act.ts";
 import { continueHere } from "./continuing.ts";
+import { shownMessageWord } from "../../shared/text/shown-words.ts";
 
 /** Null unless the live cluster is shown, and its messages are delivered by hand. */
 export const handOf = ({ mode, lab }: LabStore): HandState | null =>
@@ -46,7 +47,8 @@ async function chooseInPast(verb: Verb, { label, message, from, to }: WaitingMes
 }
 
 function offered(message: WaitingMessage, problem: string | null): OfferedMessage {
-  const { id, label, words, from, to, obstacle } = message;
+  const { id, label, from, to, obstacle } = message;
+  const words = shownMessageWord(message.message, message.words);
   const offer = (verb: Verb): Offer => ({
     words: `${verb} ${label}: ${words} ${from} → ${to}`,
     obstacle: problem ?? (verb === "deliver" ? obstacle : null),
@@ -58,6 +60,7 @@ function offered(message: WaitingMessage, problem: string | null): OfferedMessag
   return {
     ...message,
     id: String(id),
+    words,
     deliver: offer("deliver"),
     drop: offer("drop"),
     duplicate: offer("duplicate"),

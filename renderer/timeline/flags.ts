@@ -115,7 +115,7 @@ function actText(event: RecordedEvent): string {
     case "lease-ended":
       return `faults of ${node} end by themselves`;
     case "stood-still":
-      return `lab stood still for ${duration(detail.ms ?? 0)}`;
+      return `lab stalled for ${duration(detail.ms ?? 0)}`;
     case "workload-failed":
       return "violation found";
     case "property-broken":

@@ -9,6 +9,7 @@ import { bytesText } from "../text/size.ts";
 import { describeRule, linkSentence, partitionSentence, ruleSentence } from "./describe-network.ts";
 import { action, type NodeNames, nothingToDo, row } from "./row.ts";
 import { drawLinks, onLinks, type StormContext } from "./storm.ts";
+import { shownRuleName } from "../text/shown-words.ts";
 
 const oneLink = z.strictObject({ from: nodeId, to: nodeId });
 export const someLinks = z.strictObject({ from: nodeId.optional(), to: nodeId.optional() });
@@ -226,8 +227,8 @@ export const networkFaults = {
     describe: (name) => `end the rule ${quoted(name)}`,
     events: {
       "end-rule": {
-        sentence: (_, { name }) => `The lab ended the rule “${name ?? "?"}”.`,
-        flag: (_, { name }) => `end the rule “${name ?? ""}”`,
+        sentence: (_, { name }) => `The lab ended the rule “${shownRuleName(name ?? "?")}”.`,
+        flag: (_, { name }) => `end the rule “${shownRuleName(name ?? "")}”`,
         outline: ({ name }) => ({ ends: [`rule ${name}`] }),
       },
     },

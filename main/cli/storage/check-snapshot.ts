@@ -54,7 +54,7 @@ export async function checkSnapshot(
 
 export function describeSnapshot(head: { position: number; at: number }, rows: number | null): string {
   const many = rows === null ? "rows" : plural(rows, "row");
-  return `${many} as after transaction ${head.position}, ${new Date(head.at).toISOString()}`;
+  return `${many} as of transaction ${head.position}, ${new Date(head.at).toISOString()}`;
 }
 
 export function snapshotFinding(file: string, offset: number | null, message: string): Finding {

@@ -172,7 +172,7 @@ export class MemoryLogSource implements LogSource {
   }
 
   setAside(after: Position): OpenedLog {
-    const lines = this.#memory === undefined ? [] : ["The log in memory was given up."];
+    const lines = this.#memory === undefined ? [] : ["The log in memory was discarded."];
     this.#memory = new Memory(after);
     return { log: new MemoryLog(this.#memory), lines };
   }

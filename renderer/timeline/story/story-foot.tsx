@@ -1,7 +1,7 @@
 /** The line under a story. It has the time axis, and tells what is out of sight. A click brings that into sight. */
 import { type RefObject, useEffect, useMemo, useState } from "react";
 import { reachesBelow } from "../../../shared/pictures/story/picture/beyond.ts";
-import { plural } from "../../../shared/text/phrases.ts";
+import { capitalised, plural } from "../../../shared/text/phrases.ts";
 import { move, type Stage } from "./controls.ts";
 import { footHeight, idleSentence, type Scene } from "./scene.ts";
 import { Shapes } from "./shapes.tsx";
@@ -45,7 +45,7 @@ export function StoryFoot({ scene, stage, element }: FootProps) {
   const scroll = (way: number) => element.current!.scrollBy(0, way * height * pageShare);
   const unfold = () => move(stage, { factor: 2, pivot: folded[0]!.anchor[0] - plot.left });
   const earlier =
-    beyond.earlier === null ? null : { text: `← ${beyond.earlier} earlier`, run: () => pan(-1) };
+    beyond.earlier === null ? null : { text: `← ${capitalised(beyond.earlier)}`, run: () => pan(-1) };
   const idle = picture.idle.length > 0 ? idleSentence(scene) : undefined;
   const others = [
     folded.length > 0 && { text: `Zoom in for ${plural(folded.length, "more label")}`, run: unfold },
@@ -54,7 +54,7 @@ export function StoryFoot({ scene, stage, element }: FootProps) {
       text: `↓ ${below === 0 ? "more" : plural(below, "lane")} below`,
       run: () => scroll(1),
     },
-    beyond.later !== null && { text: `${beyond.later} later →`, run: () => pan(1) },
+    beyond.later !== null && { text: `${capitalised(beyond.later)} →`, run: () => pan(1) },
   ];
   // The times take the room that the signs leave.
   const from = roomFor(scene, [earlier?.text, idle]);

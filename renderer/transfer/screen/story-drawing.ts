@@ -7,10 +7,7 @@ import type { Drawing } from "./captioned.ts";
 
 export function storyDrawing(scene: Scene): Drawing {
   const { picture, beyond, size } = scene;
-  const outside = [
-    beyond.earlier && `${beyond.earlier} earlier`,
-    beyond.later && `${beyond.later} later`,
-  ].filter(Boolean);
+  const outside = [beyond.earlier, beyond.later].filter(Boolean);
   const sentences = [
     outside.length > 0 && `Out of sight: ${outside.join("; ")}.`,
     picture.idle.length > 0 && `${idleSentence(scene)}.`,

@@ -15,6 +15,7 @@ import { waitsByHand, wasByHand } from "../../trace/hand.ts";
 import { detailOf, isLab } from "../../events/typed.ts";
 import { type Search, withOtherEnds } from "./chosen.ts";
 import type { Arrow, Look, Stub, Waiting } from "./types.ts";
+import { shownMessageWord } from "../../text/shown-words.ts";
 
 /** Of a flood of waiting messages, the later ones are drawn without a badge. */
 const badgesMax = 300;
@@ -29,7 +30,9 @@ const namesIn = oncePer((eventLog: EventLog) => {
   const names = new Map<string | undefined, string>();
   const add = (event: RecordedEvent): void => {
     const { messageId, message, request, words } = mentionOf(event);
-    if (words !== undefined) names.set(messageId, words).set(`${message} ${request}`, words);
+    if (words === undefined) return;
+    const name = shownMessageWord(message, words);
+    names.set(messageId, name).set(`${message} ${request}`, name);
   };
   const following = new Following(eventLog, { earlier: (events) => events.forEach(add), later: add });
   // A message that was lost at once goes by the name of its like in the same request.
@@ -56,7 +59,11 @@ function notYetNoted(eventLog: EventLog, at: TimeMs): LabEventDetails["waiting"]
 export const recordedWaiting = (eventLog: EventLog, at: TimeMs | null): Waiting[] =>
   [...waitingAt(eventLog, at), ...(at === null ? [] : notYetNoted(eventLog, at))]
     .slice(0, badgesMax)
-    .map((message) => ({ ...message, id: String(message.id) }));
+    .map((message) => ({
+      ...message,
+      id: String(message.id),
+      words: shownMessageWord(message.message, message.words),
+    }));
 
 /** The ends of these messages. Those of other keys are left out, and so is Raft in the story of an eventual key. */
 export function handledEvents(

@@ -12,6 +12,7 @@ import { detailOf, fieldOf, typed } from "../../events/typed.ts";
 import { messageStyleOf } from "../../kinds/messages.ts";
 import { keyOutcome, valueAsked, valuesRead, verbOf } from "../../trace/keys/requests.ts";
 import { formatRequest } from "../../trace/clients/operation-words.ts";
+import { shownMessageWord } from "../../text/shown-words.ts";
 
 const valueMax = 18;
 /** A demonstration has few values, and its class must read them. With longer ones, a request outgrows a projector. */
@@ -166,5 +167,11 @@ export const typeLabel = (event: RecordedEvent): string =>
 /** The words along a message; null for the plain way of a request. */
 export function messageLabel(event: RecordedEvent): string | null {
   const label = messageStyleOf(event).label?.(event) ?? null;
-  return label === null ? null : shortenedByLine(event, label, labelMax);
+  return label === null ? null : shortenedByLine(event, shownMessageWord(event.name, label), labelMax);
+}
+
+/** The word that a message has only in the request that somebody looks at. */
+export function errandLabel(event: RecordedEvent): string | null {
+  const { errand } = messageStyleOf(event);
+  return errand === undefined ? null : shownMessageWord(event.name, errand);
 }

@@ -19,6 +19,7 @@ import type { LessonWords } from "./message-style.ts";
 import type { NodeState } from "./states.ts";
 import type { Arrow, Look, Mark, Meaning, MessageWords, RoleBand, Story } from "./types.ts";
 import { carriedBy, storedValues, type Values } from "./values.ts";
+import { shownMessageWord } from "../../text/shown-words.ts";
 
 export interface StoryStyle {
   readonly look: Look;
@@ -137,7 +138,10 @@ export const plainStyle: StoryStyle = {
   outcome: outcomeLabel,
   answersAnywhere: false,
   lessonWords: (send) => ({
-    label: messageStyleOf(send).words?.(send) ?? (messageLabel(send) || typeLabel(send)),
+    label: shownMessageWord(
+      send.name,
+      messageStyleOf(send).words?.(send) ?? (messageLabel(send) || typeLabel(send)),
+    ),
     isDrawn: false,
   }),
   slideLabel: plainSlideLabel,

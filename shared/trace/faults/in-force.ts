@@ -15,6 +15,7 @@ import { type EventLog, lowerBound, type Moment, naturalOrder, timeOrder } from 
 import type { ModelPartition } from "./network.ts";
 import type { ModelNodeStatus } from "./processes.ts";
 import { faultIntervals, type Interval, type Setting } from "./intervals.ts";
+import { shownRuleName } from "../../text/shown-words.ts";
 
 /** One fault that can be ended apart from the others. Links are ordered pairs, "a>b". */
 export type Fault =
@@ -246,7 +247,11 @@ function linkNames(links: readonly string[]): string {
 function ruleFault(same: readonly Of<"rule">[]): Fault {
   const { rule } = same[0]!;
   const name = rule.name ?? null;
-  return { kind: "rule", how: same.length > 1 && name !== null ? name : describeRule(rule), name };
+  return {
+    kind: "rule",
+    how: same.length > 1 && name !== null ? shownRuleName(name) : describeRule(rule),
+    name,
+  };
 }
 
 function describeDisk(disk: readonly Of<"disk">[]): string {

@@ -11,6 +11,7 @@ import type { Cell, Table } from "./journal.ts";
 import type { Parts, Watcher } from "./kind.ts";
 import { reaching, rowOf } from "./rows.ts";
 import type { OutlineRow } from "./types.ts";
+import { shownMessageWord } from "../../text/shown-words.ts";
 
 /** Beyond this number, the older half of the sent messages is forgotten. */
 const sentMax = 2_000;
@@ -89,6 +90,7 @@ export class HandRows implements Watcher {
   #choose(act: RecordedEvent): void {
     const {
       choice = "deliver",
+      message,
       words,
       from,
       to,
@@ -106,7 +108,7 @@ export class HandRows implements Watcher {
         : { key: (key ?? null) as Key | null, isStrong };
     const value = words === copyWord && request !== undefined ? valueAsked(request.asked) : undefined;
     const noun = sent && messageStyleOf(sent.send).noun?.(sent.send);
-    const title = `${choice} ${value?.trim() || (noun ?? words)}, ${from} to ${to}`;
+    const title = `${choice} ${value?.trim() || (noun ?? shownMessageWord(message, words ?? "message"))}, ${from} to ${to}`;
     this.#add(reaching(rowOf("hand", act, title, subject), request?.at ?? sent?.at ?? act.at));
   }
 

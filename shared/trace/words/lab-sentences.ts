@@ -8,6 +8,7 @@ import { type DetailOf, fieldOf, typed } from "../../events/typed.ts";
 import { duration } from "../../text/time.ts";
 import { keyOutcome, sentTitle } from "../keys/requests.ts";
 import { describeStandstills } from "../standstills.ts";
+import { shownMessageWord } from "../../text/shown-words.ts";
 
 /** `isSimulated`: the nodes are not processes. */
 export function labSentence(event: RecordedEvent, isSimulated: boolean): string {
@@ -81,7 +82,7 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
     case "hand-choice":
       return choiceSentence(detail);
     case "waiting":
-      return `The message “${detail.words ?? "?"}” from ${detail.from ?? "a node"} to ${detail.to ?? "a node"} waits to be chosen.`;
+      return `The message “${shownMessageWord(detail.message, detail.words ?? "?")}” from ${detail.from ?? "a node"} to ${detail.to ?? "a node"} waits to be chosen.`;
     case "waiting-ended":
       return "A message no longer waits.";
     case "closing":
@@ -114,12 +115,13 @@ const stopReasons = {
 
 function choiceSentence({
   choice = "deliver",
+  message,
   words = "?",
   key,
   from = "a node",
   to = "a node",
 }: DetailOf<"hand-choice">): string {
-  return `The message “${words}”${key === undefined ? "" : ` for key ${key}`} from ${from} to ${to} was ${choiceVerbs[choice]} by hand.`;
+  return `The message “${shownMessageWord(message, words)}”${key === undefined ? "" : ` for key ${key}`} from ${from} to ${to} was ${choiceVerbs[choice]} by hand.`;
 }
 
 /** The requests that every algorithm takes. Null for any other. */

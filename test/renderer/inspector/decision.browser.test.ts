@@ -21,7 +21,7 @@ async function makeSiblings(): Promise<void> {
   await atStep(page, 1, 1);
   await sendWrite(page, "node-3", "eggs");
   await atStep(page, 2, 2);
-  await choice(page, "Deliver", "copy node-1 → node-3").click();
+  await choice(page, "Deliver", "write node-1 → node-3").click();
   await atStep(page, 3, 3);
   await says("node-3 keeps both");
 }
@@ -39,7 +39,7 @@ it("follows the steps, with its numbers and its label, and offers each decision 
   await axe.look("a decision", "main");
   expect(axe.found).toEqual([]);
 
-  await choice(page, "Drop", "copy node-1 → node-2").click();
+  await choice(page, "Drop", "write node-1 → node-2").click();
   await atStep(page, 4, 4);
   await expect.poll(() => panel().innerText()).toBe("");
   await label("keeps both").waitFor({ state: "detached" });

@@ -88,9 +88,9 @@ describe("replication in the window", () => {
     await inspector.getByText("Request path").click();
     await inspector.getByText(/^Done after .*, when node-\d.* had responded\.$/).waitFor();
     const asked = inspector.getByRole("list", { name: "Replicas contacted" });
-    await expect.poll(() => asked.getByText(/^copy to node-/).count()).toBe(2);
+    await expect.poll(() => asked.getByText(/^write to node-/).count()).toBe(2);
     await asked
-      .getByText(/^copy to node-/)
+      .getByText(/^write to node-/)
       .first()
       .click();
     await inspector.getByText("received REPLICATE_ACK").first().waitFor();

@@ -34,7 +34,7 @@ it("only looks, by buttons, keys and rows, and explains a conflict at its step",
   await page.keyboard.press("PageUp");
   await atStep(page, 6, 8);
   await stepBar(page).getByText("Another choice continues from here.").waitFor();
-  await labelOf(page, await letterOf(page, "copy node-3 → node-2")).waitFor();
+  await labelOf(page, await letterOf(page, "write node-3 → node-2")).waitFor();
   expect(await page.locator("[data-step][data-later]").count()).toBe(2);
   expect(await page.locator("[aria-current=step]").getAttribute("data-step")).toBe("6");
   const axe = new Axe(real);
@@ -45,7 +45,7 @@ it("only looks, by buttons, keys and rows, and explains a conflict at its step",
   await atStep(page, 2, 8);
   expect(await row(/cart = milk/).innerText()).toMatch(/waits$/);
   expect(await page.locator("[data-details], [data-kind=conflict]").count()).toBe(0);
-  await choice(page, "Deliver", "copy node-1 → node-2").waitFor();
+  await choice(page, "Deliver", "write node-1 → node-2").waitFor();
   await page.keyboard.press("PageDown");
   await atStep(page, 3, 8);
   await page.keyboard.press("l");
@@ -126,7 +126,7 @@ it("makes a fault in the past, in Present, and continues the first run from its 
   expect(await page.getByText("stopped").count()).toBe(0);
   await page.keyboard.press("PageUp");
   await atStep(page, 1, 2);
-  await choice(page, "Deliver", "copy node-1 → node-3").click();
+  await choice(page, "Deliver", "write node-1 → node-3").click();
   await choice(page, "Deliver", "ack node-3 → node-1").waitFor();
   expect(await statuses()).toEqual(["running", "running", "running"]);
   await page.getByRole("main", { name: "Lecture mode" }).getByLabel("Lab controls").waitFor();
@@ -139,14 +139,14 @@ it("says before the choice that a session with a load cannot be repeated", async
   await running.call("load.set", { running: false });
   await enterByHand(page);
   await sendWrite(page, "node-1", "milk");
-  await choice(page, "Drop", "copy node-1 → node-2").last().click();
+  await choice(page, "Drop", "write node-1 → node-2").last().click();
   await row(/drop milk/).waitFor();
   await goBack(page);
   await stepBar(page)
     .getByText(/You can only look\..*load/)
     .waitFor();
   const choices = [
-    choice(page, "Drop", "copy node-1 → node-2").last(),
+    choice(page, "Drop", "write node-1 → node-2").last(),
     control("Write"),
     control("Kill"),
     real.button("Deliver all"),

@@ -2,7 +2,7 @@
 import type { Page } from "playwright-core";
 import { atStep, choice, enterByHand, goBack, holdingsOf, sendWrite } from "./ways.ts";
 
-const milkForThird = "copy node-1 → node-3";
+const milkForThird = "write node-1 → node-3";
 
 async function deliverAll(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Deliver all" }).click();
@@ -19,11 +19,11 @@ export async function beginFirstDemonstration(page: Page): Promise<void> {
   for (const node of ["node-2", "node-3"]) await holdingsOf(page, node).getByText("bread").waitFor();
 
   await sendWrite(page, "node-1", "milk");
-  await choice(page, "Deliver", "copy node-1 → node-2").click();
+  await choice(page, "Deliver", "write node-1 → node-2").click();
   await choice(page, "Deliver", "ack node-2 → node-1").click();
   await row(/cart = milk.*ok/).waitFor();
   await sendWrite(page, "node-3", "eggs", "It replaces “bread”, which node-3 holds now.");
-  await choice(page, "Deliver", "copy node-3 → node-2").waitFor();
+  await choice(page, "Deliver", "write node-3 → node-2").waitFor();
   await atStep(page, 5, 5);
 }
 

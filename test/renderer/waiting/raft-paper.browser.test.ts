@@ -170,7 +170,7 @@ it("shows a split vote with its votes", async () => {
   await deliverAll();
   await expectLogs(expectedLogs.split, []);
   await expect.poll(() => page.getByRole("cell", { name: "candidate 2/5" }).count()).toBe(2);
-  expect(await page.getByText(/\d steps earlier/).count()).toBe(0);
+  expect(await page.getByText(/\d earlier steps/).count()).toBe(0);
   await expectAllInSight();
   expect(real.complaints).toEqual([]);
 });

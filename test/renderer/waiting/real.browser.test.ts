@@ -20,8 +20,8 @@ it("delivers a copy on its arrow after its sender was killed", async () => {
   const { page, running } = real;
   await enterByHand(page);
   await sendWrite(page, "node-1", "milk");
-  const letter = await letterOf(page, "copy node-1 → node-2");
-  await choice(page, "Deliver", "copy node-1 → node-3").waitFor();
+  const letter = await letterOf(page, "write node-1 → node-2");
+  await choice(page, "Deliver", "write node-1 → node-3").waitFor();
   await running.call("node.kill", { node: "node-1" });
   await labelOf(page, "killed").waitFor();
   await labelOf(page, letter).click();

@@ -6,7 +6,7 @@ import { labelOf, pictureOf } from "../timeline/story/by-hand.ts";
 import { choice, enterByHand, letterOf, sendWrite } from "./ways.ts";
 
 const real = useSimulatedWindow(3, { width: 1366, height: 768 });
-const [toSecond, toThird, ack] = ["copy node-1 → node-2", "copy node-1 → node-3", "ack node-2 → node-1"];
+const [toSecond, toThird, ack] = ["write node-1 → node-2", "write node-1 → node-3", "ack node-2 → node-1"];
 const panel = () => real.panel("waiting");
 const says = (text: string | RegExp) => panel().getByText(text).first().waitFor();
 const draws = (text: string) => pictureOf(real.page).getByText(text).first().waitFor();

@@ -18,7 +18,7 @@ export async function sendWrite(page: Page, node: string, value: string, told?: 
   await form.waitFor({ state: "detached" });
 }
 
-/** A button of a message such as "copy node-1 → node-2", whatever its letter. */
+/** A button of a message such as "write node-1 → node-2", whatever its letter. */
 export const choice = (page: Page, verb: string, message: string): Locator =>
   page.getByRole("button", { name: new RegExp(`^${verb} \\w+: ${message}$`) });
 

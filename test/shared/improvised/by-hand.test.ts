@@ -126,7 +126,9 @@ test("a removed node was not stopped for a while, has its own sign, and is no la
   const { story, picture } = pictureOfRow(eventLog, removal);
   const target = { kind: "event", id: story.faults.find(({ text }) => text === "removed")!.event };
   expect(picture.layers.flat()).toContainEqual(expect.objectContaining({ kind: "circle", target }));
-  expect(beyondOf({ ...story, hasEarlier: false }, { ...picture, px: () => -1 }).earlier).toMatch(/^faults/);
+  expect(beyondOf({ ...story, hasEarlier: false }, { ...picture, px: () => -1 }).earlier).toMatch(
+    /^earlier faults/,
+  );
 });
 
 test("the network is only partly healed while a link stays slow", async () => {

@@ -48,7 +48,7 @@ it.each<[number, string, Reason["kind"], RegExp]>([
   [35, delay("PREPARE", "Coordinator", "B", 100), "why", /only once the late message/],
   [2, crash("A", 44.318), "why", /What A has sent still arrives/],
   [36, crash("A", 164.293), "why", /before A crashes/],
-  [34, crash("A", 437.044), "why", /^(?!.*“answer” from C)/],
+  [34, crash("A", 437.044), "why", /^(?!.*“response” from C)/],
   [8, crash("A", 30.339), "why", /A is still down/],
 ])("lesson %i with %s has a reason of the kind “%s”", (lesson, change, kind, words) => {
   const tried = played(lesson, change);

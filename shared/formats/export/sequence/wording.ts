@@ -9,7 +9,7 @@ import { isForeign } from "../../../trace/steps.ts";
 import { valuesOf } from "../../../pictures/story/story.ts";
 import type { Value } from "../../../pictures/story/types.ts";
 import { carriedBy, heldAt, knownAt, type Values } from "../../../pictures/story/values.ts";
-import { messageLabel, shortened, valueLabel } from "../../../pictures/story/labels.ts";
+import { shortened, valueLabel } from "../../../pictures/story/labels.ts";
 import { listed } from "../../../text/listed.ts";
 import { text } from "../../../events/detail.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
@@ -93,14 +93,15 @@ export class Wording {
       return seesInside ? own : `${shortened(own, lettersMax)}${isHeld(send) ? " (held)" : ""}`;
     }
     const { name, key } = send;
-    const { text, role, errand } = messageStyleOf(send);
+    const { text, role, label, errand } = messageStyleOf(send);
     const said = text?.(send);
     if (said !== undefined) return writtenLines(send)?.join("\n") ?? said;
     const values = key && this.#values.get(key);
     if (role === "copies" && values && knownAt(values, send) !== null)
       return `has ${this.describeHolding(this.#holding(key, heldAt(values, send)), topic)}`;
     const plain = isForeign(this.#eventLog) ? name : name.toLowerCase().replaceAll("_", " ");
-    const word = messageLabel(send) ?? errand ?? (role === "answer" ? "answer" : plain);
+    // Text exports keep the recorded words.
+    const word = label?.(send) ?? errand ?? (role === "answer" ? "answer" : plain);
     const carried = carriedBy(send, { written: this.#written });
     if (carried !== null)
       return `${word} ${this.describeHolding(this.#holding(this.#keys.get(requestOf(send)!)!, [carried]), topic)}`;

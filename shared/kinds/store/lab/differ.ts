@@ -6,12 +6,13 @@
  * rules then keep the nodes' own comparisons away from that owner until somebody asks for one.
  */
 import { badInput, LabError } from "../../../contract/errors.ts";
-import { keepingApart, keptApartName } from "../trace/divergence/kept-apart.ts";
+import { keepingApart } from "../trace/divergence/kept-apart.ts";
 import { asKey, asNodeId } from "../../../ids.ts";
 import { sendRequest } from "../../../lab/requests.ts";
 import { leafMax } from "../merkle/tree.ts";
 import { Ring } from "../ring/ring.ts";
 import type { StoreCluster } from "./types.ts";
+import { keptApartName } from "../../../text/shown-words.ts";
 
 /** Enough for the range of the key to have branches. */
 const keysInRange = leafMax + 8;

@@ -25,7 +25,7 @@ export const writtenFor = (words: Words, eventLog: EventLog, event: RecordedEven
 export const queryName = (send: RecordedEvent): string | undefined =>
   send.op === "put" && messageStyleOf(send).role === "read" ? "timestamp?" : undefined;
 
-/** What a sentence or a menu calls a message: "accept 3", "vote?", "copy". Never empty, also if its arrow has no words. */
+/** What a sentence or a menu calls a message: "accept 3", "vote?", "write". Never empty, also if its arrow has no words. */
 export const messageName = ({ picture }: Scenario, eventLog: EventLog, send: RecordedEvent): string =>
   queryName(send) ??
   writtenFor(picture?.diagram?.words ?? {}, eventLog, send).find((text) => text !== "") ??

@@ -5,33 +5,35 @@ import type { Story } from "../types.ts";
 import type { Picture } from "./picture.ts";
 import { baselineOf } from "../../drawing/shapes.ts";
 
-/** "faults and 2 requests", "3 steps" or "more". Null when there is nothing. */
+/** "earlier faults and 2 requests", "3 later steps" or "later events". Null when there is nothing. */
 export interface Beyond {
   readonly earlier: string | null;
   readonly later: string | null;
 }
 
-const counted = (count: number, noun: string): string[] => (count === 0 ? [] : [plural(count, noun)]);
-
 /** `hasMore`: the story itself is only a part, so nothing can be counted. */
-function wordsOf(story: Story, isOutside: (x: number) => boolean, hasMore: boolean): string | null {
-  if (hasMore) return "more";
+function wordsOf(
+  story: Story,
+  side: keyof Beyond,
+  isOutside: (x: number) => boolean,
+  hasMore: boolean,
+): string | null {
+  if (hasMore) return `${side} events`;
   const marks = story.marks.filter(({ x }) => isOutside(x));
-  const main = [
-    // One act may be drawn as several faults or as none, so their number would not be that of the outline.
-    ...(story.faults.some(({ from }) => isOutside(from)) ? ["faults"] : []),
-    ...counted(marks.filter(({ lead }) => isRequest(lead)).length, "request"),
-  ];
-  if (main.length > 0) return main.join(" and ");
+  const requests = marks.filter(({ lead }) => isRequest(lead)).length;
+  // One act may be drawn as several faults or as none, so their number would not be that of the outline.
+  if (story.faults.some(({ from }) => isOutside(from)))
+    return `${side} faults${requests === 0 ? "" : ` and ${plural(requests, "request")}`}`;
+  if (requests > 0) return plural(requests, `${side} request`);
   const steps = story.columns.filter(({ x }) => isOutside(x)).length;
   if (steps === 0) return null;
   // These are the steps of nodes. A demonstration numbers its own steps beside them.
-  return story.isDemonstration === true ? "more" : plural(steps, "step");
+  return story.isDemonstration === true ? `${side} events` : plural(steps, `${side} step`);
 }
 
 export const beyondOf = (story: Story, { px, plot }: Picture): Beyond => ({
-  earlier: wordsOf(story, (x) => Number.isFinite(x) && px(x) < plot.left, story.hasEarlier),
-  later: wordsOf(story, (x) => px(x) > plot.right, story.hasLater),
+  earlier: wordsOf(story, "earlier", (x) => Number.isFinite(x) && px(x) < plot.left, story.hasEarlier),
+  later: wordsOf(story, "later", (x) => px(x) > plot.right, story.hasLater),
 });
 
 /** Whether a lane or a text lies below this height. The margin under the last lane does not count. */

@@ -10,8 +10,8 @@ import { radiusOf } from "./draw-marks.ts";
 import { beside, either, level, type Places } from "./labels.ts";
 import { between, type Box, distance, type Point, type Shape } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
-import { messageStyleOf } from "../../../kinds/messages.ts";
 import { centredText } from "../../drawing/text.ts";
+import { errandLabel } from "../labels.ts";
 
 type Gap = Extract<DrawnFault, { kind: "gap" }>;
 
@@ -140,7 +140,7 @@ function drawHalfKnown(sheet: Sheet, mark: Mark, node: NodeId, direction: 1 | -1
   const text =
     direction === 1
       ? "arrival not recorded"
-      : `${messageStyleOf(mark.events[0]!).errand ?? "message"} from ${sheet.story.nameOf(node)}`;
+      : `${errandLabel(mark.events[0]!) ?? "message"} from ${sheet.story.nameOf(node)}`;
   sheet.labels.push({
     lines: [{ text, fill: pen.colour, font: sheet.font(1, pen.isHighlighted ? 600 : 450) }],
     priority: pen.isHighlighted ? priorities.highlightedStub : priorities.halfKnownMessage,

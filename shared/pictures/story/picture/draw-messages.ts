@@ -23,6 +23,7 @@ import { type Obstacle, wayOf, wideWayOf } from "./way.ts";
 import { detourOf, drawHeld } from "./draw-detours.ts";
 import { messageStyleOf } from "../../../kinds/messages.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
+import { errandLabel } from "../labels.ts";
 
 interface Pen {
   readonly colour: string;
@@ -61,7 +62,7 @@ export function drawMessages(sheet: Sheet): void {
   const said = new Set<string>();
   for (const arrow of arrowsToDraw(sheet)) {
     const { from, to, value, label } = arrow;
-    const { role, errand = null } = messageStyleOf(to.events[0]!);
+    const { role } = messageStyleOf(to.events[0]!);
     const isAnswer = role === "copies" || role === "answer";
     const isAsked = to.request !== null && to.request === focus.request;
     const isMarked = focus.marked.has(from) && focus.marked.has(to);
@@ -80,7 +81,9 @@ export function drawMessages(sheet: Sheet): void {
     const isSilent = isAnswer
       ? !counts
       : story.look.namesMessages && story.key !== null && !isHighlighted && !isAsked;
-    const phrase = isSilent ? null : (label ?? (isAsked ? (arrow.errand ?? errand) : null));
+    const phrase = isSilent
+      ? null
+      : (label ?? (isAsked ? (arrow.errand ?? errandLabel(to.events[0]!)) : null));
     // Arrows side by side share their word, except for the values of a read.
     const isRepeated =
       (!isAnswer || story.look.namesMessages) &&
@@ -379,6 +382,7 @@ function fateOf({ frame }: Sheet, stub: Stub): string {
   if (isLostAs("rule", stub) && (frame.slide === undefined || frame.paper !== undefined))
     return "lost by a rule";
   if (isLostAs("hand", stub)) return "dropped";
+  if (fate === "under way") return "in flight";
   return fate === "cut" ? "lost" : fate;
 }
 

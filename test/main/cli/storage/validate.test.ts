@@ -70,7 +70,7 @@ describe("lightcone validate", () => {
         `${sound} belongs to node-1 of cluster "lightcone".`,
         "  sound  log/00000001.log                 32.0 KiB  201 records, transactions 1 to 199, sealed",
         "  sound  log/00000002.log                 32.0 KiB  102 records, transactions 200 to 300",
-        "  sound  snapshots/000000000150.snapshot     602 B  3 rows as after transaction 150, 2023-11-14T22:13:20.150Z",
+        "  sound  snapshots/000000000150.snapshot     602 B  3 rows as of transaction 150, 2023-11-14T22:13:20.150Z",
         "  sound  clocks/node-1.clock.json             47 B  {node-1:300, node-2:600}",
         "sound: 4 files, no damage.",
         "",

@@ -68,7 +68,7 @@ export function testCluster(visits: Visits): void {
     await page.getByRole("heading", { name: "A simulated cluster of 5 nodes" }).waitFor();
     await enterByHand(page);
     await sendWrite(page, "node-1", "milk");
-    const copy = (verb: string) => choice(page, verb, "copy node-1 → node-2");
+    const copy = (verb: string) => choice(page, verb, "write node-1 → node-2");
     await copy("Drop").click();
     await atStep(page, 2, 2);
     await goBack(page);

@@ -63,7 +63,7 @@ it("zooms at the pointer, pans, and returns to the present", async () => {
   expect(Math.abs((await xOf("bread")) - bread)).toBeLessThan(40);
   await page.mouse.wheel(0, 300);
   await writeOf(page, "bread").waitFor({ state: "detached" });
-  await real.button("← 1 request earlier").click();
+  await real.button("← 1 earlier request").click();
   await writeOf(page, "bread").waitFor();
   const live = page.getByRole("region", { name: "Time", exact: true }).locator("[data-live=true]");
   expect(await live.count()).toBe(0);

@@ -3,7 +3,7 @@ import type { CommandName, CommandParams, CommandResults } from "../../../../sha
 import { LabError } from "../../../../shared/contract/errors.ts";
 import type { NodeStatus } from "../../../../shared/contract/state.ts";
 import type { Draw } from "../../../../shared/draw.ts";
-import { keptApartName } from "../../../../shared/kinds/store/trace/divergence/kept-apart.ts";
+import { keptApartName } from "../../../../shared/text/shown-words.ts";
 
 /** A lab, simulated or real. */
 export interface Driver {

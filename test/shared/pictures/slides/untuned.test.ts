@@ -50,8 +50,8 @@ picture: { diagram: ${options} }`).deck;
 
 describe("the messages of a request", () => {
   it("only the one that a rule has delayed is called slow", () => {
-    expect(wordsOn(replicas({}), 1)).toContain("slow copy to C");
-    expect(labelsOf(diagramOn(replicas({})), "REPLICATE")).toEqual(["slow copy to C"]);
+    expect(wordsOn(replicas({}), 1)).toContain("slow write to C");
+    expect(labelsOf(diagramOn(replicas({})), "REPLICATE")).toEqual(["slow write to C"]);
     expect(labelsOf(diagramOn(replicas({ rule: "nth: 2" })), "REPLICATE")).toHaveLength(1);
     expect(labelsOf(diagramOn(replicas({ rule: "nth: 9" })), "REPLICATE")).toEqual([]);
   });

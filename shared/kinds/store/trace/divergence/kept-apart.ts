@@ -6,8 +6,7 @@
 import type { Key, NodeId } from "../../../../ids.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import { faultIntervals } from "../../../../trace/faults/intervals.ts";
-
-export const keptApartName = "keep the difference";
+import { keptApartName } from "../../../../text/shown-words.ts";
 
 /** No comparison reaches the node or leaves it, and no read repair of the key reaches it. */
 export const keepingApart = (node: NodeId, key: string) =>

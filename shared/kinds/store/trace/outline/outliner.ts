@@ -6,7 +6,6 @@ import type { Outliner } from "../../../../trace/outline/kind.ts";
 import { plainOutliner } from "../../../../trace/outline/plain.ts";
 import { keyOutcome, keyTitle } from "../../../../trace/keys/requests.ts";
 import { detailOf } from "../../../../events/typed.ts";
-import { keptApartName } from "../divergence/kept-apart.ts";
 import { reportingEvents } from "../replicas/reports.ts";
 import { conflictWatcher } from "./conflicts.ts";
 import { leaderWatcher } from "./leaders.ts";
@@ -15,6 +14,7 @@ import { Repairs } from "./repairs.ts";
 import { staleReadWatcher } from "./stale-reads.ts";
 import { StrongWrites } from "./strong-writes.ts";
 import { Versions } from "./versions.ts";
+import { keptApartName } from "../../../../text/shown-words.ts";
 
 const carriers = new Set(["REPLICATE", "READ_REPLY", "HINTS", "HANDOVER", "REPAIR", "REPAIRED", "CATCH_UP"]);
 

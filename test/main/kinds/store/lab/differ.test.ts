@@ -1,12 +1,13 @@
 /** Two real nodes are made to differ, and the Merkle diff of their events is held against their own trees. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { CommandParams } from "../../../../../shared/contract/contract.ts";
-import { keptApartIn, keptApartName } from "../../../../../shared/kinds/store/trace/divergence/kept-apart.ts";
+import { keptApartIn } from "../../../../../shared/kinds/store/trace/divergence/kept-apart.ts";
 import { levelsOf } from "../../../../../shared/kinds/store/trace/divergence/levels.ts";
 import { asKey } from "../../../../../shared/ids.ts";
 import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { pair, surveyOf } from "../../../../shared/kinds/store/trace/divergence/watched.ts";
 import { eventually, RunningLab } from "../../../lab/running-lab.ts";
+import { keptApartName } from "../../../../../shared/text/shown-words.ts";
 
 interface TreeNode {
   readonly ranges?: readonly { range: string; root: string; keys: number }[];
