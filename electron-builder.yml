@@ -1,4 +1,10 @@
 # Packages for Linux, macOS and Windows. `npm run package` builds the ones this machine can build.
+#
+# These variables sign them:
+# - CSC_LINK, CSC_KEY_PASSWORD: for macOS, a "Developer ID Application" certificate (a .p12 file, its address, or its
+#   text in base64) and its password.
+# - APPLE_ID, APPLE_APP_SPECIFIC_PASSWORD, APPLE_TEAM_ID: notarization by Apple.
+# - WIN_CSC_LINK, WIN_CSC_KEY_PASSWORD: for Windows, a code signing certificate and its password.
 appId: dev.lightcone.lab
 productName: Lightcone
 copyright: Copyright © The Lightcone authors

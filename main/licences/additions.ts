@@ -2,6 +2,9 @@
  * What the licence files of packages leave out: the licence of a package that ships none, and the licences of other
  * people's work inside a package. Files are named by their paths from the folder texts, whose README says where each came
  * from.
+ *
+ * The build refuses a package without a licence file. Copy the text from the package's repository into texts, note its
+ * origin in that README, and name it here. Never make up a copyright line.
  */
 import { resvgParts } from "./resvg.ts";
 import type { Addition, Part } from "./types.ts";

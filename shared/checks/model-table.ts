@@ -1,4 +1,10 @@
-/** Every model that `--model` accepts, with its checker. */
+/**
+ * Every model that `--model` accepts, with its checker.
+ *
+ * An entry of `others` has a name, operations and a description, and says if the model has no initial state or needs
+ * each operation's client. That makes it a model of `lightcone check` and of scenarios. To have `check` guess it from a
+ * file's operations, add it to ./guess-model.ts.
+ */
 import { accessFunctions } from "./consistency/accesses.ts";
 import { bankFunctions, checkBank } from "./sums/bank.ts";
 import { checkCausal } from "./consistency/causal.ts";

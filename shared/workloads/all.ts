@@ -1,4 +1,13 @@
-/** The workloads, by the name after `--workload` and in a scenario's `load`. */
+/**
+ * The workloads, by the name after `--workload` and in a scenario's `load`.
+ *
+ * A workload's `type` chooses the data type, and with it the messages. It runs on every kind of node that has this
+ * type, also in `lightcone maelstrom test` and in the window. Responses may differ by kind: the store's ids are
+ * strings, and `names` translates its `mint`.
+ *
+ * Operations with new names also need a `DataType`, its messages in shared/kinds/program/protocols/all.ts, and whether
+ * they read or write in shared/checks/functions.ts and shared/checks/evidence/touches.ts.
+ */
 import type { ModelName } from "../checks/model-table.ts";
 import { gCounter, pnCounter } from "./counters.ts";
 import { echo } from "./echo.ts";

@@ -2,6 +2,9 @@
  * Prints the work of a run and its most expensive files. When `BUDGET` names a stage, as in `.ci/run`, the run fails if
  * it does over a tenth more work of any kind than the stage's budget. It counts work and not seconds, because machines
  * differ.
+ *
+ * In ./budget.json, `null` stands for a count that depends on the machine's speed. Lower a budget when you save work.
+ * `--reporter=default` prints the time of each file.
  */
 import { chmodSync, copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -2,6 +2,29 @@
  * Chooses the steps of a proof. A small run is shown whole. A long one shows the steps that name the violated key or
  * element, what each node did during the cited operations, each node's last crash and each link's last reset. Neither
  * rule knows a kind of node.
+ *
+ * A small run has at most 16 operations besides its final reads, and at most 160 open rows. Only start-up, repeats,
+ * bursts of log lines, the log lines of idle nodes and the final reads of other keys fold. Under a user's workload, a
+ * list of more than 40 rows also folds the successful operations on other keys that overlap none on the violated key.
+ *
+ * A long run begins at the last correct response about the violated key or element, or else just before the operations
+ * of the counterexample. From there it takes:
+ *
+ * - all that names this key or element, including writes that were in flight or of unknown outcome;
+ * - under a user's model, the last acknowledged write that the checker does not blame, even if it came earlier;
+ * - the faults and the log lines;
+ * - a database's warnings to a node that was serving one of these writes, although they may be for another request;
+ * - what each node did while the operations of the counterexample were in flight;
+ * - each node's last crash and each link's last reset before the beginning;
+ * - what each node had last chosen in the greeting of a connection, such as its database or a channel.
+ *
+ * Repeats fold. So do a burst of log lines and the rest of a replicated transaction, unless they name the key. Of the
+ * lines that a system file has chosen, those at the ends of a burst stay open. A part of more than 80 rows keeps its
+ * first and last 20 open. Faults, losses and SQL statements that write the key are parts of their own. The sentence
+ * above a list says which rule chose it.
+ *
+ * A statement stands where the server received it. Its response has its own row if an open statement of another
+ * connection arrived in between, or if it follows such a response on its own connection.
  */
 import type { History } from "../../checks/types.ts";
 import { listed } from "../../text/listed.ts";

@@ -1,6 +1,11 @@
 /**
  * Events that change everything a node holds at once, and not key by key: its disk was wiped, its new process
  * reports what it found there, or it tells a lab its present state. `listingOf` reads them for every kind of node.
+ *
+ * If a new fault's event says what the node holds from then on, like `wipe`, add it to `listingEvents` and `listingOf`,
+ * with `logs: "none"` if Raft's logs go too. If only the next start shows that, as after a power cut, add it to
+ * `harmsDisk`. The views, the outline, Why and saved scenarios then follow. Other changes of Raft's logs need no line,
+ * because a node reports each log when it starts.
  */
 import type { Key, NodeId } from "../../ids.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";

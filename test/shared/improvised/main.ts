@@ -1,4 +1,14 @@
-/** Counts what the checks find in improvised sessions: `node main/node.mjs test/shared/improvised/main.ts 1-50 labels`. */
+/**
+ * Counts what the checks find in improvised sessions: `node main/node.mjs test/shared/improvised/main.ts 1-50 labels`.
+ *
+ * A session is drawn from a seed: 3 to 16 nodes, long keys and values, a load, and overlapping faults. The checks
+ * compare the outline, each row's pictures and explanation, and the exported pages with the plain events, and share no
+ * code with what they check. `npm test` plays one seed, `test:sweeps` 24, and `test:long` 1,000. `--by-hand` plays
+ * sessions whose messages are delivered by hand, with pauses of ten minutes.
+ *
+ * ./replicas compares the views with the nodes' own tables after each step, and test/main/lab/replicas does the same on
+ * real processes. A new lab command needs a step in ./replicas/steps.ts, or a reason to have none.
+ */
 import { checks } from "./checks.ts";
 import { improvise, improviseByHand } from "./session.ts";
 

@@ -6,6 +6,23 @@
  * `--match` is a regular expression for the link. `--each` draws so many from each lesson, and `--sample` so many from
  * all, both by `--seed`. `--stack` adds a second what-if to each, by a click in its changed run.
  * `--checks` names some checks, or "none". `--list` plays nothing. `--quiet` prints only findings.
+ *
+ * The table of a what-if must equal the difference of its two runs. ./rows reads every kind of row without the
+ * product's readers, where possible from the nodes' own state and messages (./node-steps.ts). A new kind of row needs:
+ *
+ * 1. Its name in `TopicKind`. Its topic has a sentence for the headline, and a short clause, `instead`, for the
+ *    lesson's result. It learns what a replica holds only from shared/kinds/store/trace/replicas.
+ * 2. A reader in ./rows, named in ./difference.ts.
+ * 3. A what-if that changes it, in ./rows.test.ts. That test falsifies each part of the row, and the reader must
+ *    notice.
+ *
+ * ./reasons.ts checks the reason, and ./extent.ts the diagram. What-ifs have no code for single lessons: fix a poor
+ * reason where its kind of node reads the decision.
+ *
+ * `npm test`, `test:sweeps` and `test:long` play 4, 26 and 175 more lessons of random requests, and 2, 24 and 175 more
+ * that are staged to reach hints, repairs, rebalancing, broadcasts, beliefs or transactions. A failing one prints its
+ * lesson and what-ifs. Of each shipped lesson, `test:sweeps` plays two what-ifs, and `test:long` all and up to ten
+ * pairs.
  */
 import { parseArgs } from "node:util";
 import { checks } from "./checks.ts";

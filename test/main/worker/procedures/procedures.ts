@@ -1,6 +1,9 @@
 /**
  * The procedures of docs/recovery.md and docs/clusters.md. A procedure calls `clients.lose` for the losses that the
  * manual names, and the judge allows no others.
+ *
+ * They run on real processes while clients write, delete and read, and anti-entropy runs only at the end. Add each new
+ * procedure of the manual here. `test:real` runs each once, and `test:long` draws 30 pairs (./pairs.long.test.ts).
  */
 import { expect } from "vitest";
 import { releaseWithCleanup } from "../old/release.ts";

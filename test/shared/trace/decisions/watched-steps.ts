@@ -1,4 +1,10 @@
-/** Watches the cores of a simulated run from the inside, and pairs each of their steps with what the lab says about it. */
+/**
+ * Watches the cores of a simulated run from the inside, and pairs each of their steps with what the lab says about it.
+ *
+ * A core records a decision in the field `decided` of an event that it emits anyway. The decisions.test.ts of Raft and
+ * of the register compare the sentences, tables and chips with the core's state before and after each step. A new kind
+ * of decision fails there until it has a check.
+ */
 import type { RecordedEvent, TraceEvent } from "../../../../shared/events/event.ts";
 import type { NodeCore, NodeInput, NodeKind, NodeOutput } from "../../../../shared/node/types.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
