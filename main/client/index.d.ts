@@ -735,7 +735,7 @@ export type CommandParams = {
     session: string;
   };
   "annotations.get": { session: string };
-  /** Real servers only: requests arrive, and their answers are lost. It ends with `share: 0`, or a heal of all. */
+  /** Real servers only: requests arrive, and their responses are lost. It ends with `share: 0`, or a heal of all. */
   "answers.lose": {
     callers?: "clients" | "nodes" | undefined;
     after?: string | undefined;
@@ -756,7 +756,7 @@ export type CommandParams = {
   "cluster.delete": { cluster: string };
   /**
    * Ends this cluster and its session, and watches nodes that something else has started. The lab finds the other
-   * members by itself. If no address answers as a node, this cluster goes on.
+   * members by itself. If no address responds as a node, this cluster goes on.
    */
   "cluster.join": { addresses: string[]; token?: string | undefined; ca?: string | undefined };
   /** Lists the clusters whose data is kept, newest first, including the running one. */
@@ -923,7 +923,7 @@ export type CommandParams = {
   /** Returns the number of events over time. */
   "events.density": { session: string };
   /**
-   * Returns the place of the next event that contains all these words, after the event `from`, or before it with
+   * Returns the position of the next event that contains all these words, after the event `from`, or before it with
    * `backward`. At the end of the session, the search goes on from the other end.
    */
   "events.find": {
@@ -946,7 +946,7 @@ export type CommandParams = {
    * It contains as many events as belong together.
    */
   "events.piece": { session: string; before?: number | undefined; at?: number | undefined };
-  /** Returns the requests of a whole session, summed for their chart. */
+  /** Returns the requests of a whole session, aggregated for the request chart. */
   "events.requests": { session: string };
   "experiment.cancel": Record<string, never>;
   "experiment.plan": { from: { session: string } | { scenario: string } };
@@ -972,7 +972,7 @@ export type CommandParams = {
   "hunt.cancel": Record<string, never>;
   /** Lists the hunts that `hunt.open` can open. */
   "hunt.list": Record<string, never>;
-  /** Puts a hunt from the disk into the state: a merged one, a plain one, or the folder with its shards. */
+  /** Loads a hunt into the lab's state. `path` is the folder of a single hunt, of a merged hunt, or of its shards. */
   "hunt.open": { path: string };
   /** Tries every seed of the range on simulated clusters and collects failures, until it is cancelled. */
   "hunt.start": {
@@ -1042,7 +1042,7 @@ export type CommandParams = {
   "node.call": { node: string; request: { [x: string]: unknown; kind: string } };
   /** Sets a node's wall clock wrong, also for its later processes. `offset: 0` sets it right. Timers do not use it. */
   "node.clock": { node: string; offset: number; drift?: number | undefined };
-  /** Finds the newest record of a key in a node's log. Like `node.replay`, it may answer "indexing". */
+  /** Finds the newest record of a key in a node's log. Like `node.replay`, it may return "indexing". */
   "node.findRecord": {
     node: string;
     key: string;
@@ -1064,7 +1064,10 @@ export type CommandParams = {
   };
   /** Removes a node from the cluster and from the lab. If it is running, it leaves gracefully first. */
   "node.remove": { node: string };
-  /** Tells a node's data after a position of its log, and at its end. A long log is indexed first: ask again while the answer is "indexing". */
+  /**
+   * Returns a node's data after a position of its log, and at its end. A long log is indexed first: call again while
+   * the result is "indexing".
+   */
   "node.replay": {
     node: string;
     position?: number | undefined;
@@ -1092,7 +1095,7 @@ export type CommandParams = {
   };
   /** Lets a paused node go on. */
   "node.resume": { node: string };
-  /** Ends a node gracefully. A node of the store hands over its keys first. */
+  /** Ends a node gracefully. A node of the store first transfers its keys to their new owners. */
   "node.stop": { node: string };
   /** Describes a node's storage. If the node does not run, its files are read and not changed. */
   "node.storage": { node: string; early?: boolean | undefined };
@@ -1107,9 +1110,9 @@ export type CommandParams = {
   /** Unblocks every link. With `all`, latency, loss, duplication and reordering end too. */
   "partition.heal": { all?: boolean | undefined };
   /**
-   * Cuts links and replaces the present partition. `groups` is required for custom partitions, where each group is a
+   * Blocks links and replaces the present partition. `groups` is required for custom partitions, where each group is a
    * side, and optional for the others. `node` is the node to isolate, the node that bridges the sides, or the node
-   * whose outgoing links are cut.
+   * whose outgoing links are blocked.
    */
   "partition.make": {
     kind: "bridge" | "custom" | "halves" | "isolate" | "majorities-ring" | "one-way";
@@ -1129,9 +1132,9 @@ export type CommandParams = {
   /** Lists the scenarios that the lab can start. */
   "scenario.list": Record<string, never>;
   /**
-   * Adds a file to the list until the lab ends, in place of an earlier one with this name. `content` is in base64. The
-   * answer has its id, or null when the file is not a scenario. A scenario with a mistake is refused. Its files of code are
-   * looked for beside `path`, or else among the files under `code`, or else in the folder `scenarios` of the lab.
+   * Adds a file to the list until the lab ends, in place of an earlier one with this name. `content` is in base64.
+   * Returns its id, or null when the file is not a scenario. A scenario with a mistake is refused. Its files of code
+   * are looked for beside `path`, or else among the files under `code`, or else in the folder `scenarios` of the lab.
    */
   "scenario.open": {
     name: string;
@@ -1154,13 +1157,13 @@ export type CommandParams = {
   /** Deletes a session. If no other recording of its cluster is kept, the data of the cluster is deleted too. */
   "session.delete": { session: string };
   /**
-   * Copies a session to a path outside the lab's folder. An exported session at that path is replaced. Any other file
-   * is replaced only with `force`.
+   * Copies a session to a path outside the lab's data directory. An exported session at that path is replaced. Any
+   * other file is replaced only with `force`.
    */
   "session.export": { session: string; path: string; force?: boolean | undefined };
   /**
-   * Checks a session file from elsewhere on this machine and copies it into the lab's folder. With `reuse`, a file
-   * that was imported before is not copied again: the answer is the earlier copy, with its notes.
+   * Checks a session file from elsewhere on this machine and copies it into the lab's data directory. With `reuse`, a
+   * file that was imported before is not copied again: the result is the earlier copy, with its notes.
    */
   "session.import": { path: string; reuse?: boolean | undefined; checkLater?: boolean | undefined };
   /** Lists the recordings. */
@@ -1181,7 +1184,7 @@ export type CommandParams = {
   "snapshot.verify": { id: string };
   /** Stops the measurement. */
   "speed.cancel": Record<string, never>;
-  /** Measures one node against several, on clusters of its own. Progress and results are in the state. */
+  /** Benchmarks clusters of different sizes, which it starts itself. Progress and results are in the state. */
   "speed.start": { nodes?: number[] | undefined; seconds?: number | undefined };
   "sql.cancel": { id: string };
   "sql.query": { session: string; sql: string; id?: string | undefined };
