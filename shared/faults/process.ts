@@ -148,7 +148,7 @@ export const processFaults = {
     family: null,
     commands: ["node.add"],
     isOperation: true,
-    describe: (node) => `${node} joins`,
+    describe: (node) => `add ${node}`,
     undo: (node) => ({ name: "remove", value: node }) as const,
     offer: (node) => ({
       label: `Remove ${node}`,
@@ -158,7 +158,7 @@ export const processFaults = {
     events: {
       "node-added": {
         sentence: (node) => `The lab added ${node}.`,
-        flag: (node) => `add ${node}`,
+        flag: (node) => `${node} joins`,
         movesKeys: true,
         isMomentary: true,
       },

@@ -153,7 +153,7 @@ const broadcast = [
       "no-retry",
       "invalid",
       lostAt("n[012]"),
-      { shows: /BROADCAST .*\[message lost\] the link was cut/, flags: partition },
+      { shows: /BROADCAST .*\[message lost\] the link was blocked/, flags: partition },
     ],
     ["shared-ids", "invalid", lostAt("n2"), { shows: /to n2 .*\[message lost\]/, script: endCut }],
     ["any-ack", "invalid", lostAt("n2"), { shows: /to n2 .*\[message lost\]/, script: endCut }],

@@ -16,7 +16,7 @@ function oldFailure(name: string) {
 
 it.each([
   ["program", "Value 3 never reached n0 and n1.", "BROADCAST"],
-  ["servers", 'A stale read: A answered "old" after "new" was acknowledged.', "cut the network"],
+  ["servers", 'A stale read: A answered "old" after "new" was acknowledged.', "partitioned the network"],
   ["algorithm", '"one value is chosen" is false.', "ACCEPTED"],
 ])("an old proof opens as a list: %s", (name, headline, cause) => {
   const { answer, list } = oldFailure(name).explanation;

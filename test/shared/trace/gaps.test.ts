@@ -200,7 +200,9 @@ describe("the pictures", () => {
     const source = { name: "run", eventLog, causality, isWanted: () => true, warn: () => undefined };
     const text = [...writers[format](source)].join("").replaceAll(/<br\/?>|\\n|\\\\|\s+/g, " ");
     expect(text).toMatch(/not recorded for 203.*arrival not recorded.*recorded again/);
-    expect(text).not.toMatch(/has bread|\(lost|: lost|\(under way|: under way|\(in flight|: in flight|: pending/);
+    expect(text).not.toMatch(
+      /has bread|\(lost|: lost|\(under way|: under way|\(in flight|: in flight|: pending/,
+    );
   });
 
   it("in tikz are drawn, and no message seems lost in them", () => {

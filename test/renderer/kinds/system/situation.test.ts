@@ -38,7 +38,7 @@ it("tells a failover from the cut to the heal", () => {
 it("does not call a node cut off when only one direction is", () => {
   const run = new SystemRun();
   run.block("A", "B");
-  expect(said(run)[1]).toBe("1 s ago, the link from A to B was cut.");
+  expect(said(run)[1]).toBe("1 s ago, the link from A to B was blocked.");
 });
 
 it("does not count a paused leader", () => {

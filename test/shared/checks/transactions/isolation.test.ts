@@ -133,7 +133,7 @@ it("calls a long fork by its name", () => {
 });
 
 it.each([
-  ["rx0 wx1; rx1 ry0", /answered 0 for x, which nobody wrote/],
+  ["rx0 wx1; rx1 ry0", /returned 0 for x, which nobody wrote/],
   ["wx1 | rx- rx1", /it had to read null\. Read atomic and stronger models forbid that/],
 ])("read committed only warns of %s", (text, warning) => {
   expect(check(told(text), "read-committed")).toMatchObject({

@@ -70,7 +70,7 @@ it("has a page for each cause, and one line for the lab's own writes", () => {
 
 it("counts all that went wrong, and explains only the terms that a page uses", () => {
   const [summary, , conflict] = sheetsOf(taught).map(wordsOf);
-  expect(summary).toMatch(/had 1 conflict.*when it was sent.*A hint is/);
+  expect(summary).toMatch(/has 1 conflict.*when it was sent.*A hint is/);
   expect(summary).not.toContain("Raft");
   expect(conflict).toMatch(/colours tell values apart.*Siblings are/);
 });

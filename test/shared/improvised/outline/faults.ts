@@ -12,7 +12,7 @@ const titles: Record<string, RegExp> = {
   wipe: /wiped/,
   disk: /disk|power/i,
   exited: /crashed/,
-  partition: /cut|majority|cannot send/i,
+  partition: /cut off|partition|blocked|majorities|cannot send/i,
   heal: /healed/,
   link: /→|↔|links/,
   rule: /rule/,

@@ -81,7 +81,7 @@ it("lists statements as the server got them, and gives a late answer its own row
   const { arrival, reply } = steps[0]!;
   expect(textsIfLate()).toEqual(["DEL acct-4", "GET acct-4"]);
   expect(textsIfLate(arrival, reply)).toEqual(["GET acct-4", "DEL acct-4"]);
-  expect(textsIfLate(reply)).toEqual(["DEL acct-4", "GET acct-4", "answer to DEL acct-4"]);
+  expect(textsIfLate(reply)).toEqual(["DEL acct-4", "GET acct-4", "response to DEL acct-4"]);
 });
 
 it.each([

@@ -173,7 +173,7 @@ describe("why, for strong keys", () => {
         explain()
           .sentences.map(({ words }) => words)
           .join("\n"),
-      ).toMatch(/The lab (cut|killed)|by a snapshot/);
+      ).toMatch(/The lab (partitioned|killed)|by a snapshot/);
   });
 
   it("finds stale reads only when reads skip the leader", () => {

@@ -56,7 +56,7 @@ it("a wiped disk is empty until a handover refills it", async () => {
   expect(merkleDiff()).toBe("11 of 11 shared keys differ. The disk of node-1 is empty.");
   await lab.call("node.restart", { node });
   await lab.pass(5_000);
-  expect(merkleDiff()).toBe("11 of 11 shared keys differed. Resynced by a handover.");
+  expect(merkleDiff()).toBe("11 of 11 shared keys differed. Resynced by key transfer.");
   await lab.call("node.add", {});
   await lab.pass(2_000);
   expect(merkleDiff()).not.toContain("differed");
