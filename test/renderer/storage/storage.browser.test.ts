@@ -170,7 +170,7 @@ describe("a node's storage in the window", () => {
     await refusal.getByText(/restore a backup of its data directory/).waitFor();
     await expect.poll(() => status("node-2")).toBe("failed");
     await storage()
-      .getByRole("button", { name: /^Undo and put log\// })
+      .getByRole("button", { name: /^Undo and repair log\// })
       .click();
     await expect
       .poll(() =>

@@ -521,7 +521,7 @@ describe("faults on the lanes", () => {
       trace.now += 1_000;
       exchange(trace, "B", "C");
     }, 2_000);
-    expect(wordsIn(await paintedOn(page)).filter((text) => /^D$|removed|cut/.test(text))).toEqual([
+    expect(wordsIn(await paintedOn(page)).filter((text) => /^D$|removed|partition/.test(text))).toEqual([
       "partition",
     ]);
     await page.evaluate(() => window.harness.timeline.current!.fit());
