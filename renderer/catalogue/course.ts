@@ -39,7 +39,11 @@ export const paths: readonly (Part & { readonly about: string })[] = [
     about: "How Raft works, and why it has its rules.",
     numbers: [48, 49, 26, 27, 28, 29, 32],
   },
-  { title: "Commit and Paxos", about: "How each decides, and what stops it.", numbers: [51, 35, 50, 36, 37] },
+  {
+    title: "Commit and Paxos",
+    about: "How each protocol decides, and what blocks it.",
+    numbers: [51, 35, 50, 36, 37],
+  },
   {
     title: "Classic algorithms",
     about: "What each one assumes, and why.",

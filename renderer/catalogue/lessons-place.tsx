@@ -19,7 +19,7 @@ const listings = [
   {
     name: "scenarios",
     label: "All scenarios",
-    about: "Also storms and your own files, with a seed of your choice.",
+    about: "Play any scenario, including storms and your own files, with a seed of your choice.",
   },
 ] as const;
 

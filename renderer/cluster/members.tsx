@@ -42,7 +42,7 @@ export function Members() {
   if (nodes.length === 0 || model.beliefs.size === 0)
     return (
       <EmptyState icon={Eye} title="What each node believes of the others appears here">
-        Beliefs come with the first gossip, a moment after the nodes have started.
+        Beliefs appear after the first gossip round, a moment after the nodes have started.
       </EmptyState>
     );
   return (

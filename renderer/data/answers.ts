@@ -35,7 +35,7 @@ export interface Operation extends Request {
 
 /** Explains what a failure means for the data, and what to do about it. */
 export function consequence({ op }: Request, failure: Failure): string {
-  if (failure.code === "compare_failed") return "Read shows the version that the key has now.";
+  if (failure.code === "compare_failed") return "Read the key to see its current version.";
   if (failure.code === "not_leader") return "It had no effect. Choose the leader under “Through”.";
   if (op === "get") return "A read changes nothing; it can be tried again.";
   if (failure.definite) return "It certainly had no effect; it can be tried again.";

@@ -291,7 +291,7 @@ function Replaces() {
   return (
     <SelectField
       label="This write replaces"
-      hint="Any other value stays beside it, as a sibling."
+      hint="Values that the write does not replace remain as siblings."
       value={mode}
       onValue={(mode) => useData.setState({ mode })}
       options={Object.entries(modes)}

@@ -40,7 +40,7 @@ export function EventLogView() {
   if (isEmpty)
     return (
       <EmptyState icon={ListTree} title="Every event appears here, in the order it was recorded">
-        What the nodes do, the messages between them and what you did, as soon as a cluster runs.
+        Once a cluster runs, this log lists the nodes’ events, their messages and your actions.
       </EmptyState>
     );
   return <Log />;

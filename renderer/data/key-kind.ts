@@ -13,7 +13,7 @@ export function kindNote(eventLog: EventLog, key: string, isStrong: boolean): st
     (event) => isRequest(event) && event.op === "put" && beginsStrong(event) !== isStrong,
   );
   if (hasOther)
-    return `Strong and eventual keys are separate. This request is for the ${kindName(isStrong)} ${key}, and does not reach what was written as ${kindName(!isStrong)}.`;
+    return `Strong and eventual keys are separate. This request is for the ${kindName(isStrong)} ${key}, and does not affect the value that was written as ${kindName(!isStrong)}.`;
   return isStrong ? "A strong key: the request goes through Raft’s leader." : null;
 }
 

@@ -54,7 +54,7 @@ export function MoreFields({
       ) : (
         <SelectField
           label="Quorum"
-          hint="Sloppy: fallback nodes count for unreachable owners."
+          hint="Sloppy: fallback nodes substitute for unreachable owners."
           value={asked.sloppy}
           onValue={(sloppy) => set({ sloppy })}
         >

@@ -36,7 +36,7 @@ export function describeReplacing(write: PlannedWrite): string {
   const known = memory.keys.get(key);
   const values = valuesOf(known?.causal);
   if (values.length === 0)
-    return `${plain} If the causal session depends on a value, it replaces that ${mode === "coordinator" ? "instead" : "too"}.`;
+    return `${plain} If the causal session depends on a value, the write replaces that value ${mode === "coordinator" ? "instead" : "too"}.`;
   const source = mode === "answer" || mode === "read" ? known?.[mode] : undefined;
   if (source === known?.causal) return plain;
   const replacing = `replaces ${named(values)}, which the causal session has seen.`;
@@ -44,7 +44,7 @@ export function describeReplacing(write: PlannedWrite): string {
 }
 
 function withoutSession({ key, mode, client, memory, held }: PlannedWrite): string {
-  if (mode === "blind") return "It replaces nothing: whatever is there becomes its sibling.";
+  if (mode === "blind") return "It replaces nothing: any existing value becomes its sibling.";
   if (mode === "coordinator") {
     if (held === null) return "It replaces every value that its coordinator finds.";
     if (held.values.length === 0) return `It replaces nothing: ${held.node} holds no value.`;

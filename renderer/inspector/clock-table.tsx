@@ -73,7 +73,7 @@ export function ClockTable({ events, story, children }: Props) {
       </div>
       <p>
         {isOwn
-          ? "It counts all events of the node, also those that are not drawn. It was reset when the node lost its clock."
+          ? "The clock counts all events of the node, including those that are not drawn. It was reset when the node lost its clock."
           : children}
       </p>
     </section>

@@ -9,7 +9,7 @@ const statusSentences: Readonly<Record<ModelNodeStatus, string>> = {
   starting: "It is starting.",
   running: "It is running.",
   paused: "It is paused: it is frozen and does not respond.",
-  unreachable: "The lab has no connection to it, and does not know what it does. It may still run.",
+  unreachable: "The lab has no connection to it, and does not know its state. It may still be running.",
   stopped: "It was stopped. Its data is still on its disk.",
   "leave failed": "Its leave failed, and its process has ended.",
   killed: "It was killed. What it had flushed is still on its disk.",
@@ -19,8 +19,8 @@ const statusSentences: Readonly<Record<ModelNodeStatus, string>> = {
 
 const diskSentences = {
   wipe: "It is down, and its disk is empty.",
-  "old-disk": "It is down, and has an older copy of its disk. Its next start shows what is on it.",
-  damage: "It is down, and a file of it was damaged. Its next start shows what is left.",
+  "old-disk": "It is down, and has an older copy of its disk. Start the node to see the data in that copy.",
+  damage: "It is down, and one of its files was damaged. Start the node to see which data remains.",
 } as const;
 
 /** More nodes than this are counted instead of named. */

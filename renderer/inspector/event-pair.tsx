@@ -45,7 +45,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
   const { title, sentence, caveat } = isSetBack
     ? {
         title: "A clock that ran backwards",
-        sentence: `${first.node} lost its clock between the two. By their clocks, the later event appears to be the earlier one.`,
+        sentence: `${first.node} lost its clock between the two events. By their clocks, the later event appears to be the earlier one.`,
         caveat: null,
       }
     : describePair(eventLog, causality, [a, b], relation, cursor);
@@ -64,7 +64,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
       {a.clock !== null && b.clock !== null && (
         <ClockTable events={namedApart(a, b)} story={story}>
           {relation === "concurrent"
-            ? "Each clock has an entry that is greater than in the other."
+            ? "Each clock is greater than the other clock in at least one entry."
             : relation === "same"
               ? "Events of the same step share a clock."
               : "No entry of the earlier clock is greater than in the later clock."}{" "}

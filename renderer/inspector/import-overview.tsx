@@ -61,7 +61,7 @@ function WholeHeader({ eventLog }: { readonly eventLog: EventLog }) {
       <p>
         {hasTimes(eventLog)
           ? `They cover ${duration(eventLog.last - eventLog.first)}.`
-          : "The file has no times, so the picture shows only their order."}{" "}
+          : "The file has no times, so the picture shows only the order of the events."}{" "}
         {lacksMessages(eventLog)
           ? "The log has no messages, so its arrows are inferred from request ids and times."
           : "Two events are concurrent if no arrows lead from one to the other."}
@@ -137,7 +137,7 @@ function Guesses({ events }: { readonly events: readonly RecordedEvent[] }) {
 
 const FoundBy = ({ query }: { readonly query: string }) => (
   <p className={frame["quiet"]}>
-    The search finds all with <code>{query}</code>.
+    To find all of them, search for <code>{query}</code>.
   </p>
 );
 

@@ -91,8 +91,8 @@ function ImportNotes({ event }: { readonly event: RecordedEvent }) {
       )}
       {(past === null || future === null) && (
         <p className={styles["quiet"]}>
-          Its light cones may rest on guesses of the import. Shift+click another event to see whether their
-          order is proven.
+          Its light cones may depend on messages that the import guessed. Shift+click another event to see
+          whether their order is proven.
         </p>
       )}
     </>
@@ -131,7 +131,7 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
       {!isRestart && shown.clock !== null && !hidesClock && (
         <ClockTable events={[shown]} story={story}>
           Each entry counts that node’s {story === null ? "events" : "marks"} in the causal past. Shift+click
-          another one to compare.
+          another event to compare.
           {conesWithGaps(eventLog, event).includes("past") &&
             " Events in a gap of the recording are not counted."}
         </ClockTable>

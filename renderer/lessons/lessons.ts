@@ -254,7 +254,7 @@ const kill: Lesson = {
       hasLeader ? killLeader : killReplica,
       {
         action: "Write again",
-        text: "Replace the value while the node is down. Are the others enough?",
+        text: "Replace the value while the node is down. Are the remaining nodes enough?",
         perform: () => writeValue("goodbye"),
       },
       {

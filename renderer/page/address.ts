@@ -100,7 +100,7 @@ function showFailure(step: string | null): void {
   if (linked?.events.length === 0)
     showToast({
       level: "warning",
-      text: "This page lacks the events of that step. session.lightcone has them.",
+      text: "This page lacks the events of that step. The file session.lightcone contains them.",
     });
   openInTimeline(linked);
 }

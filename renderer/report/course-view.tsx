@@ -197,7 +197,7 @@ function Bars({ ref, place, setPlace, shown, whole, onMove, onShow }: BarsProps)
           : describe(selected, course)}
       </output>
       {leftOut > 0 && (
-        <p>{`This page has no room for ${leftOut} more ${of}. The tables count them, and the plots do not.`}</p>
+        <p>{`This page has no room for ${leftOut} more ${of}. They are included in the tables, but not in the plots.`}</p>
       )}
     </div>
   );

@@ -149,7 +149,7 @@ function Plot<Request extends ChartRequest>(props: PlotProps<Request>) {
       // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
       role="slider"
       tabIndex={0}
-      aria-label="Request chart. Arrow keys choose one, with Shift a failed one. Enter opens it"
+      aria-label="Request chart. Arrow keys select a request, or a failed request with Shift. Enter opens the request"
       aria-valuemin={0}
       aria-valuemax={sums.marks.length}
       aria-valuenow={place + 1}

@@ -30,8 +30,8 @@ export function HuntFailures({ hunt }: { readonly hunt: HuntState | null }) {
       )}
       {failures.length === 0 && hunt?.opened === undefined && (
         <p className={panel["text"]}>
-          A seed that violates an expectation appears here. It is minimised first: fewer nodes, faults and
-          operations that still fail. A click then opens it at its proof.
+          A seed that violates an expectation appears here. Its run is first minimised to fewer nodes, faults
+          and operations that still fail. Click the seed to open the run at its proof.
         </p>
       )}
       <ul className={styles["failures"]} aria-label="Seeds that failed">

@@ -18,8 +18,9 @@ export function OwnFiles() {
   return (
     <div className={styles["teach"]}>
       <p>
-        Your own are YAML files in <code>{folder ?? "the scenarios folder of the data directory"}</code>. From
-        a terminal, the same files:
+        Your own scenarios are YAML files in{" "}
+        <code>{folder ?? "the scenarios folder of the data directory"}</code>. You can also run them from a
+        terminal:
       </p>
       <ul>
         <li>

@@ -91,7 +91,8 @@ function Over({ run }: { readonly run: ScenarioRunState }) {
     <>
       {!isRevealed(run, revealed) ? (
         <p className={styles["text"]}>
-          Decide first. The results stay hidden until you reach the answer, or the end of the recording.
+          Predict the outcome first. The results stay hidden until you reach the answer, or the end of the
+          recording.
         </p>
       ) : (
         <>

@@ -64,7 +64,7 @@ function StartForm({ scenario }: { readonly scenario: ScenarioInfo }) {
             type="submit"
             icon={FastForward}
             disabled={problem !== null || isRunning}
-            title="On virtual time: over in a moment, and the same seed gives the same run"
+            title="Runs in virtual time and finishes quickly. The same seed gives the same run"
           >
             Simulate
           </Button>
@@ -73,7 +73,7 @@ function StartForm({ scenario }: { readonly scenario: ScenarioInfo }) {
           <Button
             icon={Play}
             disabled={isRunning}
-            title="A run on real servers that was recorded. It needs no server here"
+            title="Opens a run that was recorded on real servers. No server needs to be installed"
             onClick={() => void startRun(scenario.id, "recorded", 1)}
           >
             Play the recording
@@ -83,7 +83,7 @@ function StartForm({ scenario }: { readonly scenario: ScenarioInfo }) {
           <Button
             icon={Cpu}
             disabled={problem !== null || isRunning}
-            title="A cluster of its own, in real time, beside the one that runs"
+            title="Runs in real time on a separate cluster. The live cluster keeps running"
             {...(isOnlyReal ? { variant: "primary", type: "submit" } : { onClick: () => start("real") })}
           >
             Run on real processes

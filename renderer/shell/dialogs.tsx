@@ -26,7 +26,7 @@ function Save() {
     closeOverlay();
     showToast({
       level: "info",
-      text: `Kept as “${saved.name}”. The recording goes on.`,
+      text: `Kept as “${saved.name}”. The recording continues.`,
       action: { label: "Show recordings", run: () => labStore.getState().openPlace("recordings") },
     });
   };

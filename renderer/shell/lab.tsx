@@ -65,7 +65,8 @@ function NoCluster() {
   );
   return (
     <EmptyState icon={Network} title="No cluster is running" action={start}>
-      Start one to write to it, break it, and see what caused what. Recordings and lessons open without it.
+      Start one to write to it, break it, and see what caused what. Recordings and lessons do not need a
+      cluster.
     </EmptyState>
   );
 }

@@ -164,7 +164,7 @@ export function NewCluster() {
           : lab?.joined !== undefined
             ? "The lab stops watching the joined cluster, and starts one of its own. The joined nodes go on running, and the lab’s faults on them end. The recording is kept."
             : isFirst
-              ? "Each node is a process on this machine. What you have opened stays under Recordings."
+              ? "Each node is a process on this machine. The recordings that you have opened stay under Recordings."
               : (liveKind({ lab }).ending?.forNew ??
                 "This cluster ends and a fresh one starts. Its data and its recording are kept: it can be resumed under Recordings.")}
       </p>

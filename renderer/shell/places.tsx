@@ -37,7 +37,8 @@ const pages: Partial<Record<PlaceName, { readonly about: string; readonly conten
     content: <LessonsPlace />,
   },
   recordings: {
-    about: "The running cluster is always recorded. A recording opens in the lab, like the running one.",
+    about:
+      "The running cluster is always recorded. A recording opens in the lab, with the same views as the running cluster.",
     content: (
       <div className={styles["scrolled"]}>
         <SessionsPanel />

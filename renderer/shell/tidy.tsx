@@ -50,7 +50,8 @@ export function Tidy() {
     >
       <div className={styles["form"]}>
         <p>
-          The data of an earlier cluster is needed only to resume it. Its recording can be opened without it.
+          The data of an earlier cluster is needed only to resume that cluster. Its recording can be opened
+          without the data.
         </p>
         <SelectField
           label="Earlier clusters"

@@ -79,7 +79,7 @@ function Cell({
     return (
       <td
         className={styles["quiet"]}
-        title={values === null ? "A damaged or dropped record may have changed it." : undefined}
+        title={values === null ? "A damaged or dropped record may have changed this value." : undefined}
       >
         <Chip tone={null}>{values === null ? "not known" : "none"}</Chip>
       </td>

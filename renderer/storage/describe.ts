@@ -17,7 +17,7 @@ interface Option {
 export const recoveryLabels: Record<RecoveryMode, Option> = {
   rebuild: {
     label: "Rebuild",
-    text: "It keeps its intact rows, and resyncs from the other replicas before it uses them. If it knows no other node, it refuses.",
+    text: "It keeps its intact rows, and resyncs from the other replicas before it uses those rows. If it knows no other node, it refuses to start.",
   },
   strict: { label: "Strict", text: "It refuses to start and says where the damage is." },
   truncate: {
@@ -66,7 +66,7 @@ export function describeDurable(view: NodeStorage): string {
   const [{ log, kinds }, durable] = [view, flushedTo(view)];
   if (kinds.log === "memory") return "Kept in memory only: a restart loses it.";
   if (log.last < log.first) return "Its log is empty.";
-  if (durable === null) return "Only the running node could tell what was flushed.";
+  if (durable === null) return "Which records were flushed is known only while the node is running.";
   if (durable >= log.last) return "Every record is flushed, and survives a power cut.";
   return durable + 1 === log.last
     ? `Record ${log.last} is not flushed. It survives a kill, but may not survive a power cut.`

@@ -43,7 +43,7 @@ export function NodeStorageView(props: Props) {
 }
 
 const inMemory =
-  "There is no file to read or to break. Restart the node with its log in SQLite or in files to have one.";
+  "There is no file to read or to break. To create one, restart the node with its log in SQLite or in files.";
 
 /** `isBroken`: the node's files were damaged in this life, so it has not noticed. */
 function useBreaking(node: NodeState, reread: () => void) {

@@ -52,8 +52,8 @@ export function Notices(props: {
         <div className={styles["notice"]}>
           <span>
             {node.pid === null
-              ? "It is broken. Start the node and watch how it recovers."
-              : `It is broken, and ${node.id} has not noticed: it reads its log when it starts.`}
+              ? "A file is damaged. Start the node and watch how it recovers."
+              : `A file is damaged, and ${node.id} has not noticed: the node reads its log when it starts.`}
           </span>
           <UndoButton node={node} onUndone={props.onUndone} />
         </div>

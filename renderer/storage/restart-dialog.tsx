@@ -49,7 +49,7 @@ function Restart({ node }: { readonly node: NodeState }) {
       }
     >
       <div className={styles["fields"]}>
-        {runs && <p>Its process is killed first; what it had flushed is there when it comes back.</p>}
+        {runs && <p>Its process is killed first. Flushed data survives the restart.</p>}
         <RecoveryChoice value={form.recovery} onChange={(recovery) => setForm({ ...form, recovery })} />
         <Toggle label="Keep its clock" checked={keepsClock} onChange={setKeepsClock} />
         <Disclosure title="Storage settings">

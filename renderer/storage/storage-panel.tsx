@@ -37,8 +37,8 @@ function LiveStorage() {
   if (node === undefined)
     return (
       <EmptyState icon={HardDrive} title="What a node keeps on its disk appears here">
-        Its log record by record, its snapshots and its clock. Start a cluster from the menu above the
-        timeline.
+        This view shows a node’s log records, its snapshots and its clock. Start a cluster from the menu above
+        the timeline.
       </EmptyState>
     );
   return (

@@ -40,8 +40,8 @@ function Snapshots({ view }: { readonly view: NodeStorage }) {
     <Part title="Snapshots">
       {snapshots.length === 0 && (
         <p className={styles["hint"]}>
-          None yet. {view.node} takes one when its log has grown by some megabytes; a start then replays only
-          what came after it.
+          None yet. {view.node} takes one when its log has grown by some megabytes. At startup, the node then
+          replays only the records after the snapshot.
         </p>
       )}
       <ul className={styles["plain"]}>

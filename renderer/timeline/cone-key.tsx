@@ -36,7 +36,7 @@ export function ConeKey() {
         data-side="concurrent"
         title={
           hasGaps
-            ? "No recorded messages connect them, but the recording may lack some"
+            ? "No recorded messages connect them, but messages may be missing from the recording"
             : "Neither could have known the other"
         }
       >
@@ -48,7 +48,7 @@ export function ConeKey() {
           <select
             value={causes}
             onChange={(event) => setCauses(event.target.value === "data" ? "data" : "everything")}
-            title="Gossip connects all nodes within a second, so almost no events are concurrent if it counts as a cause."
+            title="Gossip connects all nodes within a second, so almost no events are concurrent if gossip is treated as a cause."
           >
             <option value="data">data messages</option>
             <option value="everything">every message</option>

@@ -109,7 +109,7 @@ export function Diagram({ ref, ...props }: DiagramProps) {
           className={styles["hands"]}
           tabIndex={0}
           aria-roledescription="space-time diagram"
-          aria-label={`Timeline of ${plural(eventLog.lanes.length, "node")}. Arrow keys go along a lane and between lanes, brackets along causes.`}
+          aria-label={`Timeline of ${plural(eventLog.lanes.length, "node")}. Arrow keys go along a lane and between lanes. Bracket keys go to causes and effects.`}
         />
         {isEmpty && <Empty live={live} waitsFor={props.waitsFor ?? null} />}
         {live && !props.follow && !isEmpty && (

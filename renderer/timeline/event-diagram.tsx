@@ -117,8 +117,8 @@ export function EventDiagram(props: LevelProps) {
       />
       {isUnread && (
         <p className={styles["unread"]}>
-          This window holds a part of the session. To read the hatched part, zoom in on it, or click in the
-          strip above.
+          This window has loaded only part of the session. To load the hatched part, zoom in on it, or click
+          in the strip above.
         </p>
       )}
       <Legend followed={followed?.key} />

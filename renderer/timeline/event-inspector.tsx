@@ -175,7 +175,7 @@ function Relations(props: EventInspectorProps) {
         {!seesInside && <p className={styles["quiet"]}>{coneCaveat(props.eventLog)}</p>}
         {conesWithGaps(props.eventLog, event).length > 0 && (
           <p className={styles["quiet"]}>
-            A gap limits these numbers: it may hide messages that order more events.
+            These numbers may be inexact: a gap in the recording may hide messages that order more events.
           </p>
         )}
       </Section>
@@ -196,7 +196,7 @@ function Clocks({ event, eventLog, causality }: EventInspectorProps) {
       <Section title="The node's own clock">
         <p className={styles["quiet"]}>
           {event.type === "lost"
-            ? "None: this happened in the network, where no node can stamp it."
+            ? "None: this happened in the network, so no node gave it a timestamp."
             : "This event was recorded without a clock."}
         </p>
       </Section>

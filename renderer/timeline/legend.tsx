@@ -52,8 +52,8 @@ function OfCluster() {
       {hasBeliefs && <dt>thin lines</dt>}
       {hasBeliefs && (
         <dd>
-          under a lane, what other nodes think of it: suspected (broken), dead (thick), and at the finest
-          detail alive
+          under a lane, what other nodes believe about that node: suspected (broken line), dead (thick line),
+          or alive (only at the finest level of detail)
         </dd>
       )}
     </>
@@ -78,7 +78,7 @@ const ofBytes = (
     <dt>arrow</dt>
     <dd>bytes that the lab has delivered; heartbeats are drawn only at the level “everything”</dd>
     <dt>dotted stub</dt>
-    <dd>bytes that a fault holds; a short arrow delivers them when it ends</dd>
+    <dd>bytes that a fault holds back; a short arrow shows their delivery when the fault ends</dd>
   </>
 );
 
@@ -104,7 +104,7 @@ export function Legend({ followed }: { readonly followed: string | undefined }) 
               <dt>⟨2,0,1⟩</dt>
               <dd>
                 vector clock: how many steps of each node, in the order of their names, an event could have
-                known; a right click on the timeline sets from when they are counted
+                known; right-click the timeline to set where counting starts
               </dd>
             </>
           )}

@@ -132,7 +132,7 @@ function Rule({ story }: { readonly story: Story | null }) {
   const hidesGossip = useLab((state) => hasGossip(state) && !showsMembership(state));
   const counted =
     story?.look.ordersByBytes === true
-      ? "All bytes between the servers count, also those that are not drawn."
-      : `Only the messages drawn at this level count${hidesGossip ? ", because gossip reaches every node" : ""}.`;
+      ? "All bytes between the servers count as causes, including those that are not drawn."
+      : `Only the messages drawn at this level count as causes${hidesGossip ? ", because gossip reaches every node" : ""}.`;
   return <span className={styles["rule"]}>Dimmed: outside its causal past. {counted}</span>;
 }

@@ -79,8 +79,9 @@ export function EpisodePicker({ ids: given, slides, format, onChange }: Props) {
         )}
         {eventLog.isPart && (
           <p>
-            The preview has only the loaded part of this long recording. The export covers all of it, so it
-            may split a group of failed requests by their causes, and draw another of them.
+            The preview has only the loaded part of this long recording. The export covers the whole
+            recording. It may therefore split a group of failed requests by cause, and draw a different
+            request than the preview does.
           </p>
         )}
       </section>

@@ -270,7 +270,7 @@ function useEventChoices(
     const viewer = /^https?:\/\//.test(address) ? URL.parse(address) : null;
     const hint =
       hasRecordedSlides() && (format === "html" || format === "session")
-        ? `Only the whole recording with its ${hasHeartbeats ? "heartbeats" : "membership"} keeps the slides.`
+        ? `The slides are included only if you export the whole recording with its ${hasHeartbeats ? "heartbeats" : "membership"}.`
         : "For other parts, select an event, search, or drag over the timeline with Shift.";
     const fields = (
       <>

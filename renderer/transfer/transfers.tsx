@@ -72,7 +72,7 @@ function ImportDialog(request: ImportRequest) {
       )}
       <InputField
         label="Pattern of an event"
-        hint="A regular expression with the groups host, clock and event; for a log without clocks, timestamp and request instead of clock. Leave it empty for the usual logs of ShiViz and GoVector."
+        hint="A regular expression with the named groups “host”, “clock” and “event”. For a log without clocks, use “timestamp” and “request” instead of “clock”. Leave it empty for the usual logs of ShiViz and GoVector."
 
         mono
         data-focus
@@ -81,7 +81,7 @@ function ImportDialog(request: ImportRequest) {
       />
       <InputField
         label="Delimiter of executions"
-        hint="Each execution becomes a recording, named by the group trace."
+        hint="Each execution becomes a recording, named by the pattern’s “trace” group."
 
         mono
         placeholder="^=== (?<trace>.*) ===$"

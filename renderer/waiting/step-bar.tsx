@@ -27,9 +27,10 @@ function usePlace(): { readonly place: string; readonly consequence: string } {
     const { mode, step, isPage, lecture } = state;
     const problem = choiceProblem(state);
     if (problem !== null) return `You can only look. ${problem}`;
-    if (mode.kind === "recorded") return isPage ? "" : "A choice continues from here, in a new live cluster.";
+    if (mode.kind === "recorded")
+      return isPage ? "" : "If you make a choice, the run continues from here, in a new live cluster.";
     if (step === null) return "";
-    const continues = "Another choice continues from here.";
+    const continues = "Another choice branches the run here.";
     return lecture === "off" ? `${continues} The first run stays under Recordings.` : continues;
   });
   const place =

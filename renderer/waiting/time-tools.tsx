@@ -14,7 +14,7 @@ import { passLimits } from "./commands.ts";
 import styles from "./panel.module.css";
 
 const endings = {
-  message: ", until a new message waited.",
+  message: ", until a new message was queued.",
   request: ", until a request ended.",
   limit: ", and nothing new waits.",
   cancel: ", until you cancelled.",

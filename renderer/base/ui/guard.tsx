@@ -18,7 +18,7 @@ interface State {
   readonly failure: string | null;
 }
 
-const forText = "Your text is safe. Undo the last change to go on.";
+const forText = "Your text is safe. Undo the last change to continue.";
 
 /** Keeps the rest of the window on the screen when a picture throws. Otherwise the whole window would be blank. */
 export class Guard extends Component<Props, State> {

@@ -11,7 +11,7 @@ export function Namesake({ name, isStrong }: { readonly name: string; readonly i
   if (!eventsOfKey(eventLog, asKey(name)).some((event) => event.name === written)) return null;
   return (
     <p>
-      The {other} key of this name is separate, and has its own value.{" "}
+      The {other} key with the same name is separate, and has its own value.{" "}
       <Button onClick={() => openKey(name, !isStrong)}>Show the {other} key</Button>
     </p>
   );

@@ -26,7 +26,7 @@ export function BodyForm() {
     <RequestForm request={requestIn(text)} nodeLabel="To node">
       <Field
         label="Body"
-        hint="The lab adds msg_id. If a workload request has only a type, the lab also adds the next value."
+        hint="The lab adds the “msg_id” field. If a workload request has only a “type” field, the lab also adds the next value."
       >
         {(control) => (
           <TextArea

@@ -44,8 +44,8 @@ export function SystemOverview() {
       {write !== undefined && (
         <Fold title="Check the history">
           <p>
-            The load has {groupedCount(load.ok)} ok and {groupedCount(load.failed)} failed. This command
-            judges all of the lab’s requests so far:
+            The load has {groupedCount(load.ok)} ok and {groupedCount(load.failed)} failed requests. This
+            command checks all of the lab’s requests so far:
           </p>
           <CopiedList rows={[{ name: "Run", what: "the command", text: check }]} />
         </Fold>
@@ -81,7 +81,7 @@ function Now({ lab, info }: { readonly lab: LabState; readonly info: SystemInfo 
           // oxlint-disable-next-line react/no-array-index-key
           <p key={place}>{sentence}</p>
         ))}
-        {held !== null && <p>The lab holds {held} of their messages.</p>}
+        {held !== null && <p>The lab is holding back {held} of the servers’ messages.</p>}
         {!isBroken && <p>{nextStep(lab, info)}</p>}
       </header>
       <div className={inspector["actions"]}>

@@ -89,7 +89,7 @@ export class SiteCluster implements SitePart {
     const wasWhole = live.isWhole;
     live.keepNewest(eventsLeft);
     if (live.isWhole === wasWhole) return;
-    const text = `The page keeps only the newest ${groupedCount(eventsLeft)} events from now on. The cluster goes on.`;
+    const text = `The page keeps only the newest ${groupedCount(eventsLeft)} events from now on. The cluster keeps running.`;
     this.#site.notice({ level: "info", text });
   }
 }

@@ -21,9 +21,9 @@ export const isOfScenario = (state: Slides): boolean =>
 export function whyNoWhatIf({ recorded }: Slides): string | null {
   const server = recorded?.source.recorded?.server;
   if (server !== undefined)
-    return `This is a recording of ${server}. Real servers are not deterministic, so it has no “What if?”.`;
+    return `This is a recording of ${server}. Real servers are not deterministic, so the recording has no “What if?”.`;
   if (recorded?.namesCode === true)
-    return "This lesson refers to code in other files. Slides never run such code, so it has no “What if?”.";
+    return "This lesson refers to code in other files. Slides never run such code, so the lesson has no “What if?”.";
   if (recorded?.deck.isDefault === true && labStore.getState().isPage)
     return "Only the page of a lesson has the simulator. Import this page into a lab to ask “What if?”.";
   return recorded?.eventLog === undefined || recorded.eventLog.first === epochMs

@@ -112,7 +112,7 @@ export function StoryStage({
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
         tabIndex={0}
         aria-roledescription="space-time diagram"
-        aria-label={`Timeline of ${plural(story.nodes.length, "node")}. ${summaryOf(story)} Arrow keys go along a lane and between lanes, brackets along causes.`}
+        aria-label={`Timeline of ${plural(story.nodes.length, "node")}. ${summaryOf(story)} Arrow keys go along a lane and between lanes. Bracket keys go to causes and effects.`}
       >
         <svg
           aria-hidden="true"

@@ -151,7 +151,7 @@ describe("scenarios in the window", () => {
     await page.keyboard.press("x");
     for (let step = 1; step <= 5; step++) {
       await panel("inspector").getByText(`Step ${step} of the scenario`).waitFor();
-      await outcome().getByText("Decide first.").waitFor();
+      await outcome().getByText("Predict the outcome first.").waitFor();
       await page.keyboard.press("PageDown");
     }
     await outcome().getByText("All 4 expectations hold.").waitFor();
@@ -161,7 +161,7 @@ describe("scenarios in the window", () => {
     await button("Simulate").click();
     await slideIn(page, 0).waitFor();
     await page.keyboard.press("x");
-    await outcome().getByText("Decide first.").waitFor();
+    await outcome().getByText("Predict the outcome first.").waitFor();
     await button("Run again with another seed").click();
     await slideIn(page, 0).waitFor();
     await page.keyboard.press("x");

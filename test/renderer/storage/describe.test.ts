@@ -21,7 +21,9 @@ describe("a node's storage in words", () => {
       "Record 40 is not flushed. It survives a kill, but may not survive a power cut.",
     );
     expect([37, 38].map((position) => isDurable(behind, recordOf(position)))).toEqual([true, false]);
-    expect(describeDurable(storageOf(segments, { durable: null }))).toContain("Only the running node");
+    expect(describeDurable(storageOf(segments, { durable: null }))).toContain(
+      "only while the node is running",
+    );
     expect(describeDurable(storageOf([]))).toBe("Its log is empty.");
   });
 

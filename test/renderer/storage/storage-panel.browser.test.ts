@@ -105,7 +105,7 @@ describe("the log of a node", () => {
   it("of a node that does not run is read from its files", async () => {
     await open("records=200&stopped");
     await page.getByText("Read from its files: node-1 is killed.").waitFor();
-    await page.getByText("Only the running node could tell what was flushed.").waitFor();
+    await page.getByText("Which records were flushed is known only while the node is running.").waitFor();
     await button("Start and watch…").waitFor();
   });
 });
@@ -116,7 +116,7 @@ describe("a record that is broken", () => {
     await openRecord(150);
     await details(150).getByLabel("Byte, 0 to").fill("10");
     await details(150).getByRole("button", { name: "Break it" }).click();
-    await page.getByText("node-1 has not noticed: it reads its log when it starts").waitFor();
+    await page.getByText("node-1 has not noticed: the node reads its log when it starts").waitFor();
     await details(150)
       .getByText(/^Record 150 in log\/00000001.log at byte \d+ does not have the checksum/)
       .waitFor();

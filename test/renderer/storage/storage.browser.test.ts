@@ -57,7 +57,7 @@ describe("a node's storage in the window", () => {
     await choose("Record");
     await storage().getByRole("button", { name: "Break it" }).click();
     await storage()
-      .getByText(/has not noticed: it reads its log when it starts/)
+      .getByText(/has not noticed: the node reads its log when it starts/)
       .waitFor();
   }
 

@@ -33,7 +33,7 @@ it("only looks, by buttons, keys and rows, and explains a conflict at its step",
   await atStep(page, 7, 8);
   await page.keyboard.press("PageUp");
   await atStep(page, 6, 8);
-  await stepBar(page).getByText("Another choice continues from here.").waitFor();
+  await stepBar(page).getByText("Another choice branches the run here.").waitFor();
   await labelOf(page, await letterOf(page, "write node-3 → node-2")).waitFor();
   expect(await page.locator("[data-step][data-later]").count()).toBe(2);
   expect(await page.locator("[aria-current=step]").getAttribute("data-step")).toBe("6");

@@ -73,7 +73,7 @@ it("names an obstacle, and says why the time has stopped", async () => {
   await says("node-3 is down");
   expect(await choice(real.page, "Deliver", toThird).isDisabled()).toBe(true);
   await real.button("Let time pass").click();
-  await says(/passed, until a (new message waited|request ended)/);
+  await says(/passed, until a (new message was queued|request ended)/);
 });
 
 it("lets a stated time pass, or cancels it, while the load rests", async () => {

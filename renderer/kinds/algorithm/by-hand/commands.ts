@@ -82,7 +82,7 @@ const entries: readonly Declared[] = [
     refusal: () =>
       useAlgorithm.getState().minimised?.isByHand
         ? null
-        : "Hunt first, for a failure of a property under always.",
+        : "Hunt first. This command needs a run that violates an “always” property.",
     run() {
       const { minimised, variant } = useAlgorithm.getState();
       return openSteps("The failure", minimised!.scenario, variant);
@@ -122,7 +122,9 @@ async function openScenario(): Promise<void> {
   const bytes = file.size > codeLengthMax ? null : await file.arrayBuffer().catch(() => null);
   const scenario = bytes && textOf(new Uint8Array(bytes));
   if (scenario === null)
-    return refuse(`${file.name} is not a text of up to 1 MB. Choose a scenario by hand.`);
+    return refuse(
+      `${file.name} is not a text file of up to 1 MB. Choose a scenario that was saved from By hand.`,
+    );
   await openSteps(file.name, scenario);
 }
 

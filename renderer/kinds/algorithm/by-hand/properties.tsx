@@ -62,7 +62,7 @@ export function Properties({ run }: { readonly run: HandRun }) {
         <p className={styles["notice"]} role="alert">
           <TriangleAlert aria-hidden />
           <span>
-            {run.stuck} {canSkip && "The later steps are kept: take another step before it, or skip it."}
+            {run.stuck} {canSkip && "The later steps are kept. Take another step first, or skip this step."}
           </span>
           {canSkip && <Button onClick={skipStuck}>Skip this step</Button>}
         </p>

@@ -54,7 +54,7 @@ function Origin({ slot, path, text, shipped }: Opened) {
     return (
       <p className={styles["origin"]}>
         {text === shipped
-          ? "Edit the code: it runs again when you pause."
+          ? "Edit the code: it runs again when you stop typing."
           : shipped === null
             ? "This is a copy, which the browser keeps. Edits do not change your file."
             : "The browser keeps your edits."}
@@ -66,7 +66,7 @@ function Origin({ slot, path, text, shipped }: Opened) {
       <output data-problem={problem !== null}>
         {problem === null
           ? "Edit it in your own editor: saving runs it again."
-          : `${problem} This is its last text.`}
+          : `${problem} The text shown is the last version that was read.`}
       </output>
     </p>
   );

@@ -51,7 +51,7 @@ function BoundsForm({ onDone }: { readonly onDone: () => void }) {
           onValue={(text) => setTyped({ ...typed, [name]: text })}
           error={
             parsed.error?.issues.some(({ path }) => path[0] === name)
-              ? `Write a whole number from ${name === "waiting" ? 1 : 0} up, or nothing.`
+              ? `Write a whole number from ${name === "waiting" ? 1 : 0} up, or leave the field empty.`
               : null
           }
         />

@@ -120,13 +120,14 @@ function NoProof(props: {
   if (earlier === undefined)
     return (
       <p className={styles["hint"]}>
-        The trace does not tell: one of the two writes is missing from it, or had seen the other.
+        The trace does not explain this conflict. Either one of the two writes is missing from the trace, or
+        one write had seen the other.
       </p>
     );
   return (
     <>
       <p className={styles["hint"]}>
-        The write of {describeVersion(earlier)} lies before the events that this window holds.
+        The write of {describeVersion(earlier)} is older than the events that this window has loaded.
       </p>
       <Button icon={LocateFixed} onClick={() => setCursor(earlier.at)}>
         Go to that moment

@@ -70,7 +70,7 @@ function OneKey(props: {
         <Button onClick={retry}>Try again</Button>
       </p>
     );
-  return <p className={styles["hint"]}>What happened to {props.keyName} before is being read…</p>;
+  return <p className={styles["hint"]}>Reading the earlier events of {props.keyName}…</p>;
 }
 
 function Replicas({ model, keyName }: { readonly model: SessionModel; readonly keyName: string }) {

@@ -46,7 +46,7 @@ function describeContent({ kind, from, to, hashes: count, send }: ExchangeMessag
       if (count === 0 && level === 0) return `${from} responds: its hash is the same, so no key differs.`;
       if (count === 0) return `${from} responds: these hashes are the same now.`;
       if (level === 0) return `${from} responds: its hash is different, so some key differs.`;
-      return `${from} responds: ${count === 1 ? "1 differs" : `${count} differ`}, the others are equal and stay closed.`;
+      return `${from} responds: ${count === 1 ? "1 differs" : `${count} differ`}, the others are equal and are not expanded.`;
     case "COMPARE_KEYS":
       return detailOf(send, "COMPARE_KEYS").again === true
         ? `${from} waited for writes in flight and asks again about ${plural(count, "key")}.`

@@ -35,7 +35,7 @@ export function MerklePanel({ isLarge = false }: { readonly isLarge?: boolean })
         title={`${key} is a strong key`}
         action={<Button onClick={showAll}>Compare the eventual keys</Button>}
       >
-        Raft's log keeps its replicas equal, so it is in no Merkle tree.
+        Raft's log keeps the replicas of this key equal, so the key is in no Merkle tree.
       </EmptyState>
     );
   // What was chosen belongs to one session.
@@ -125,7 +125,7 @@ function NoPair({ model: { replication, nodes } }: { readonly model: SessionMode
     <EmptyState icon={GitCompareArrows} title="No two replicas to compare">
       <p>
         {isSingle
-          ? "Each key has only one replica here. Two can differ in a cluster with N of 2 or more."
+          ? "Each key has only one replica here. To compare replicas, start a cluster with N of 2 or more."
           : "The Merkle trees of two replicas appear here when two nodes own the same keys."}
       </p>
     </EmptyState>

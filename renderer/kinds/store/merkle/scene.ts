@@ -96,9 +96,9 @@ function describeRest(
   if (unknown > 0 || !isListed) {
     const known = keys.length - unknown;
     const first = known === 0 ? "Not known yet." : `No difference in ${plural(known, "key")}.`;
-    return [first, `Their next comparison will tell about ${known === 0 ? "their" : "the older"} keys.`];
+    return [first, `Their next comparison will check ${known === 0 ? "their" : "the older"} keys.`];
   }
-  const caveat = isBusy || underWay > 0 ? "Writes in flight do not count." : "";
+  const caveat = isBusy || underWay > 0 ? "Writes in flight are ignored." : "";
   if (!isCounted) return ["All their shared keys are identical.", caveat];
   if (keys.length === 0) return ["They share no key yet.", ""];
   return [

@@ -31,7 +31,7 @@ export function ReplicationFields(props: {
     <section className={styles["replication"]} aria-label="Replication">
       <Disclosure title="Replication">
         <Toggle
-          label="Sloppy quorum: fallback nodes count for unreachable owners"
+          label="Sloppy quorum: fallback nodes substitute for unreachable owners"
           checked={fields.sloppy}
           onChange={(sloppy) => set({ sloppy })}
         />

@@ -90,7 +90,7 @@ export function memberActions(
       problem: cannotLead,
       ...(leader !== null &&
         leader.timeout > 0 && {
-          note: `The election timer of ${node} ran out. With pre-vote, voters that still hear ${leader.node} refuse, and the term stays.`,
+          note: `The election timer of ${node} ran out. With pre-vote, voters that still hear from ${leader.node} refuse, and the term does not change.`,
         }),
       calls: [{ command: "raft.campaign", params: { group, node } }],
     },

@@ -34,7 +34,7 @@ export function describeGroup(group: RaftGroup, isManual = false): string {
     return `Election safety is broken: ${listed(leaders.map(({ node }) => node))} lead the same term.`;
   const lead = describeLead(group, isManual);
   if (outgoing.length > 0)
-    return `${lead} Joint consensus: it takes a majority of ${names(outgoing)}, and one of ${names(voters)}.`;
+    return `${lead} Joint consensus: a decision needs a majority of ${names(outgoing)}, and a majority of ${names(voters)}.`;
   return voters.length === 0
     ? lead
     : `${lead} A majority is ${majority(voters)} of ${plural(voters.length, "voter")}.`;

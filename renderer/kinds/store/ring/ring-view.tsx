@@ -157,7 +157,7 @@ function PlacesSlider(props: {
       </p>
       <p id={`${id}-note`} className={styles["hint"]}>
         {places === real
-          ? "As in this cluster. Fewer give uneven shares."
+          ? "As in this cluster. Fewer virtual nodes give uneven shares."
           : `Only a what-if: this cluster has ${real}.`}
       </p>
     </div>
