@@ -19,7 +19,7 @@ export { type ModelName, models };
 const isModelName = (name: string): name is ModelName => Object.hasOwn(models, name);
 
 export const stricterThanMaelstrom =
-  "This verdict is stricter than Maelstrom's, whose rules would pass it. --maelstrom-rules judges by those.";
+  "This verdict is stricter than Maelstrom's, whose rules would pass it. Use --maelstrom-rules to apply Maelstrom's rules.";
 
 /**
  * Checks a history under the model with this name. A gap in the evidence makes "valid" "unknown", unless `allowsGaps`.

@@ -99,7 +99,9 @@ function importedBy(
     const from = String(node.source.value);
     const refuse = (message: string) => new CodeError(file, lineOf(node), message);
     const allowed = listed(Object.keys(imports).map((name) => `"${name}"`));
-    const remedy = Object.hasOwn(instead, from) ? instead[from] : "copy what it needs into it";
+    const remedy = Object.hasOwn(instead, from)
+      ? instead[from]
+      : "copy the code that you need into this file";
     if (!Object.hasOwn(imports, from))
       throw refuse(`The file can import only ${allowed}, not "${from}": ${remedy}`);
     const offered = { ...imports[from] } as Record<string, unknown>;

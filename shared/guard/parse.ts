@@ -31,7 +31,10 @@ export function parseSource({ file, text }: Source): Parsed {
     if (error instanceof RangeError) throw refuse("The file is nested too deeply to be read");
     const { message, loc } = error as SyntaxError & { readonly loc?: { readonly line: number } };
     const found = message.replace(/ \(\d+:\d+\)$/, "");
-    const advice = isTypeScript(plain) && !file.endsWith("ts") ? ". For types, end its name in .ts" : "";
+    const advice =
+      isTypeScript(plain) && !file.endsWith("ts")
+        ? ". To use TypeScript types, give the file the extension .ts"
+        : "";
     throw new CodeError(file, loc?.line ?? null, `The file has a syntax error: ${found}${advice}`);
   }
 }

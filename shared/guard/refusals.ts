@@ -63,9 +63,9 @@ function mistakeAt(node: AnyNode, ancestors: readonly AnyNode[], advice: Advice)
   if (node.type === "AwaitExpression" || (node.type === "ForOfStatement" && node.await))
     return `The file cannot use await: ${advice.waiting}`;
   if (node.type === "ImportExpression" || (node.type === "MetaProperty" && node.meta.name === "import"))
-    return "The file cannot use import() or import.meta: copy what it needs into it";
+    return "The file cannot use import() or import.meta: copy the code that you need into this file";
   if (node.type === "ExportAllDeclaration" || (node.type === "ExportNamedDeclaration" && node.source))
-    return "The file cannot export from another one: copy what it needs into it";
+    return "The file cannot export from another one: copy the code that you need into this file";
   if (node.type === "Identifier") return isGlobal(node.name) ? unknown(node.name, ancestors, advice) : null;
   if (node.type === "MemberExpression" && node.object.type === "Identifier" && isGlobal(node.object.name))
     return node.property.type === "Identifier"
@@ -84,7 +84,8 @@ function unknown(name: string, ancestors: readonly AnyNode[], advice: Advice): s
   if (globals.includes(name)) return null;
   if (["require", "module", "exports"].includes(name))
     return `${name} belongs to CommonJS: write import and export default instead`;
-  if (["eval", "Function"].includes(name)) return `${name} would run code without a line: write the code out`;
+  if (["eval", "Function"].includes(name))
+    return `${name} would run code that has no line number in this file: write the code directly`;
   const visible = [...ancestors.flatMap((node) => [...scopeOf(node)]), ...globals];
   return forbiddenUse(name, advice) ?? `${name} is not defined${suggestion(name, visible)}`;
 }

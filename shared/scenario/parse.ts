@@ -25,7 +25,7 @@ export const parseScenario = (
 ): Scenario => parseLesson(text, fileName, algorithm, system).scenario;
 
 const otherKind =
-  '"changes" cannot switch to or from an algorithm\'s file: give the algorithm an option, and change that';
+  '"changes" cannot switch to or from an algorithm\'s file: give the algorithm an option, and change that option instead';
 
 /** Whether a scenario needs a user's algorithm, which only the lab and the command line run. */
 export const needsOwnAlgorithm = ({ cluster }: Scenario): boolean => isCodeFile(cluster.kind ?? "");

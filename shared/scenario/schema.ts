@@ -109,7 +109,7 @@ const loadSchema = z.strictObject({
     .max(100_000)
     .optional()
     .describe(
-      "The load goes on past its time until it has made this many operations, so a busy machine tests as much. For programs and real servers, a timeout ends this extension.",
+      "The load continues past its duration until it has made this many operations, so that a busy machine does not test less. For programs and real servers, a timeout ends this extension.",
     ),
   workload: z
     .union([z.enum(workloadNames), z.string().regex(codeFileEnding, workloadChoice)], workloadChoice)
@@ -170,7 +170,7 @@ const plannedSchema = z.strictObject({
   awaitLoss: duration
     .optional()
     .describe(
-      "Real servers: if a loss of responses has hit nothing by its end, it waits up to this long for its request.",
+      "Real servers: if a fault that loses responses has matched no request by its planned end, the fault waits up to this long for a matching request.",
     ),
 });
 export type Plan = z.infer<typeof plannedSchema>;
@@ -209,7 +209,7 @@ export const scenarioSchema = z.strictObject({
     .max(1_000_000)
     .optional()
     .describe(
-      "Is added to the seed of simulated nodes, links and disks. A scenario that was saved from a session has the value with which seed 1 repeats the session's outcomes.",
+      "An offset that is added to the seed of simulated nodes, links and disks. In a scenario that was saved from a session, the offset is set so that seed 1 repeats the session's outcomes.",
     ),
   cluster: z.strictObject({
     kind: z
@@ -236,7 +236,7 @@ export const scenarioSchema = z.strictObject({
       .optional()
       .transform((nodes) => nodes ?? [])
       .describe(
-        "The names of the nodes, or their number (node-1, node-2 …; for programs n0, n1 …). Only real servers may leave it out, and then have those of their system file.",
+        "The names of the nodes, or their number (node-1, node-2 …; for programs n0, n1 …). Only real servers may omit this field. They then use the nodes of their system file.",
       ),
     ...kindFormat.cluster,
     clocks: z
@@ -319,11 +319,13 @@ export const scenarioSchema = z.strictObject({
     .array(whatIfSchema)
     .max(20)
     .optional()
-    .describe("Single faults that leave the run as it was up to their moment. Only simulations have them."),
+    .describe(
+      "Single faults to inject. The run is unchanged up to the time of each fault. Only simulations support these faults.",
+    ),
   unstaged: unstagedSchema
     .optional()
     .describe(
-      "Lets the protocol go on after a whatIf: a step that waits in vain or cannot be carried out does not end the run.",
+      "Lets the protocol continue after a `whatIf` fault: a step that times out or cannot be carried out does not end the run.",
     ),
   end: duration.default(0).describe("How long the run continues after the last step."),
   label: labelsSchema

@@ -43,7 +43,7 @@ export class Faults {
         ({ message }) => done(message),
       );
     if (isHandAction(action) || action.name === "fire")
-      return hand === null ? done("The scenario is not by hand.") : hand.act(action, done);
+      return hand === null ? done("The scenario does not run in By hand mode.") : hand.act(action, done);
     switch (action.name) {
       case "restart":
         return this.#restart(action.value, done);

@@ -5,7 +5,8 @@ import type { Circumstances } from "./types.ts";
 import { lowerBound } from "../../trace/event-log.ts";
 
 /** The warning of a pass whose faults have all missed. */
-export const noFaultTested = "No fault tested anything, so a bug that needs one could not show.";
+export const noFaultTested =
+  "No fault tested anything, so the run could not reveal a bug that needs a fault.";
 
 /** The end of the last fault that has ended. A setting, or a fault of one moment, does not heal. */
 export const healedAt = (faults: readonly FaultInterval[]): number =>

@@ -99,7 +99,7 @@ function failingKinds(history: History, answers: History): [string, History][] {
 
 /** For a kind of operation that failed throughout the load, and succeeded in the retries or final reads. */
 export const onlyAtTheEnd = (kind: string, attempts: History): string =>
-  `No ${kind} succeeded in ${plural(attempts.length, "attempt")} of the load, but only after it, so that kind of operation was hardly tested: let the load run longer, or find out why.${lastError(attempts)}`;
+  `No ${kind} succeeded in ${plural(attempts.length, "attempt")} during the load (the first success came after the load), so that kind of operation was hardly tested: let the load run longer, or find out why.${lastError(attempts)}`;
 
 function kindsWithoutSuccess({ history, answers, faults, isReplay }: Observed): string[] {
   const isShown = shownIn(answers);
@@ -152,7 +152,7 @@ export function openFinalReads(answers: History): Map<string, History> {
 
 /** Null when nothing is missing there. */
 function unansweredFinalReads({ answers, nodes }: Observed): string[] | null {
-  if (nodes?.length === 0) return ["No node was up at the end, so nothing was read again: restart one."];
+  if (nodes?.length === 0) return ["No node was up at the end, so no final read was made: restart a node."];
   const open = [...openFinalReads(answers)].filter(([, reads]) => reads.length > 0);
   if (open.length === 0) return null;
   const since = open.slice(0, namedMax).map(([reader]) => {
@@ -162,7 +162,7 @@ function unansweredFinalReads({ answers, nodes }: Observed): string[] | null {
   const who = some(open.map(([reader]) => reader));
   const error = lastError(open.flatMap(([, reads]) => reads));
   return [
-    `A final read got no response from ${who}, so nothing shows what ${open.length === 1 ? "it holds" : "they hold"} (${since.join(", ")}): find out why, or allow more time to recover.${error}`,
+    `A final read got no response from ${who}, so ${open.length === 1 ? "its" : "their"} data could not be checked (${since.join(", ")}): find out why, or allow more time to recover.${error}`,
   ];
 }
 
@@ -179,7 +179,7 @@ function silentNodes({ answers, faults }: Observed): string[] | null {
     const count = last.filter(({ invoked }) => invoked > healed).length;
     return count < silentMin
       ? []
-      : `None of the last ${count} operations${node === undefined ? "" : ` at ${node}`} succeeded, so nothing shows what it holds: find out why.${lastError(last)}`;
+      : `None of the last ${count} operations${node === undefined ? "" : ` at ${node}`} succeeded, so the stored data could not be checked: find out why.${lastError(last)}`;
   });
   return silent.length === 0 ? null : silent.slice(0, namedMax);
 }

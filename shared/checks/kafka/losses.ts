@@ -58,7 +58,7 @@ export function lossesIn(
       if (reach === "passed" || (reach === "end" && !isReplaced))
         losses.set(entry, losses.get(entry) ?? { entry, saw });
       else if (!isReplaced || finals.length === 1)
-        doubt ??= `The final polls ${askedWhere(saw)} ended before ${located(entry)}; let them go on to the end of each log.`;
+        doubt ??= `The final polls ${askedWhere(saw)} ended before ${located(entry)}; continue polling to the end of each log.`;
     }
   }
   return { lost: losses.size === 0 ? null : refute([...losses.values()]), doubt };

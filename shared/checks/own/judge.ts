@@ -52,7 +52,9 @@ export const ownModel = (
     // An invariant may rely on its final reads. Without them it would find all writes lost, or nothing at all.
     const isUnread =
       "finalReads" in rules && !history.some(({ isFinal, outcome }) => isFinal && outcome === "ok");
-    const advice = circumstances.nodes ? "let finalReads name one" : 'mark them with "final?": true';
+    const advice = circumstances.nodes
+      ? 'add a read to "finalReads"'
+      : 'mark the final reads with "final?": true';
     const parts = [
       ...(isUnread ? [] : invariantParts(history, rules, limits, circumstances)),
       ...(rules.model ? [modelPart(history, rules.model, limits)] : []),
@@ -99,7 +101,9 @@ function invariantParts(
       return [{ ...verdict, counterExample: { ...verdict.counterExample!, check: name ?? "check" } }];
     }
     const holds = verdicts.valid(name === null ? "the check" : `"${name}"`);
-    const advice = isReplay ? " in this replay" : ": compare the names in it with those of the operations";
+    const advice = isReplay
+      ? " in this replay"
+      : ": check that the operation names in its code match the history";
     const blind = `${labelOf(name)} has not looked at the outcome or the output of any operation, so it could not fail${advice}`;
     return found === "holds" ? [holds] : [holds, asSentence(blind)];
   });
@@ -109,7 +113,7 @@ function modelPart(history: History, model: SequentialModel, limits: Limits): Pa
   const [keyed, plain] = [true, false].map((has) => history.find(({ key }) => (key !== null) === has));
   if (keyed && plain)
     throw new Mistake(
-      `the model has a state for each key, and ${plain.f} has no key although ${keyed.f} has one: give one to all operations, or to none`,
+      `the model has a state for each key, and ${plain.f} has no key although ${keyed.f} has one: give a key to all operations, or to none`,
       model.step,
     );
   const exercise = { hasCompared: false, hasChanged: false };

@@ -210,7 +210,10 @@ function conditionOf({ f }: Line, value: Value): Condition {
 
 function versionIn({ type, f }: Line, value: Value): number {
   if (type === "invoke" && takesCondition(f) && isVersion(value))
-    throw new FieldError("version", 'belongs on an ok; a version that a write expects is "if":{"version":7}');
+    throw new FieldError(
+      "version",
+      'belongs on an ok; to make a write conditional on a version, use "if":{"version":7}',
+    );
   if (type !== "ok") throw new UnusableField("version", "belongs on an ok");
   if (!isReading(f) && !takesCondition(f) && f !== "cas" && f !== "txn")
     throw new UnusableField("version", `applies only to a key's value, so remove it from this ${f}`);

@@ -107,7 +107,7 @@ export class IndependentKeys {
     }
     if (operations.some(({ f, key }) => isUpdating(f) && key === null))
       this.notes.push(
-        "Every value is a pair. Each counts as one value, because no read is invoked with [key null].",
+        "Every value is a pair. Each pair is treated as one value, not as a key and a value, because no read is invoked with [key null].",
       );
   }
 }

@@ -44,7 +44,10 @@ export class JepsenReader extends JepsenOperations {
   push(chunk: string): void {
     for (const form of this.#forms.push(chunk)) {
       if (/^#_[\s,]*#_/.test(form.text))
-        throw this.error(form.line, "write #_ right before each map it leaves out");
+        throw this.error(
+          form.line,
+          '"#_ #_" is not supported; write one #_ directly before each map to discard',
+        );
       const [map] = this.parsed(parseEdn, form);
       if (map !== undefined) this.add(map, form.line);
     }

@@ -117,7 +117,7 @@ export class Pairing {
     if (line.error !== undefined && (line.type === "invoke" || line.type === "ok"))
       this.#ignore(
         "error",
-        `${capitalised(this.#places.ofEntry(line))} has an error, which was not checked, because its type is ${line.type}: an operation that failed is fail or info.`,
+        `${capitalised(this.#places.ofEntry(line))} has an error, which was not checked, because its type is ${line.type}: a failed operation must have the type "fail" or "info".`,
       );
     if (line.type === "invoke") this.#invoke(line);
     else this.#return(line);
@@ -132,7 +132,7 @@ export class Pairing {
       if (index < this.#index) {
         throw this.#places.error(
           line,
-          `index ${index} comes after ${this.#index}; where the lines of one history were mixed up, --order index sorts them, but several histories in one file must be checked one by one`,
+          `index ${index} comes after ${this.#index}; if the lines of one history are out of order, sort them with --order index; if the file contains several histories, check each history separately`,
         );
       }
       this.#index = index;
@@ -192,7 +192,10 @@ export class Pairing {
     }
     const asked = () => `the ${operation.f} of ${this.#places.ofOperation(operation)}`;
     if (operation.f !== f)
-      throw this.#places.error(ending, `${f} returns, but process ${process} is in ${asked()}`);
+      throw this.#places.error(
+        ending,
+        `${f} returns, but the pending operation of process ${process} is ${asked()}`,
+      );
     if (key !== null && operation.key !== key) {
       throw this.#places.error(
         ending,
@@ -203,7 +206,7 @@ export class Pairing {
     if (changed === "if") {
       throw this.#places.error(
         ending,
-        `the field if belongs on the invocation, and a return may only repeat it; see ${asked()}`,
+        `the field "if" belongs on the invocation, and a return may only repeat it; see ${asked()}`,
       );
     }
     if (changed !== null)

@@ -130,7 +130,7 @@ export class SessionHistory {
     }
     if (recorded.length === 0) {
       throw error(
-        "transactions used all keys of this recording, and its events do not hold their values; take the history.jsonl of the run instead",
+        "every key of this recording was used by a transaction, and the recording does not contain the values of transactions; check the history.jsonl of the run instead",
       );
     }
     if (needsSessions && recorded.some(({ request }) => detailOf(request, "request").client === undefined)) {

@@ -46,7 +46,7 @@ export function checkSet(checker: string, history: History, limits: Limits, opti
       all.filter((element) => isChecked(element, reads.at(-1))),
     );
     if (checked.length > 0) return withNotes(verdicts.valid(summaryOf(checked, noun, maelstromRules)), notes);
-    const summary = `No ${noun} is in the last read, so nothing shows that any was kept; add some, and read at the end.`;
+    const summary = `No ${noun} is in the last read, so nothing shows that the set retains ${noun}s; add some ${noun}s, and read at the end.`;
     return withNotes(verdicts.withGap(summary, onGap), notes);
   });
 }
@@ -84,7 +84,7 @@ function doubtAbout(sets: readonly SetElements[], endings: readonly Endings[], n
     if (stale !== null)
       return `The last read ${told(stale)}, which may be stale or lost; make a final read there after the set has settled, and mark it with "final?".`;
     if (early !== null)
-      return `The final read ${told(early)}, but began before that was acknowledged or read elsewhere; read there once more.`;
+      return `The final read ${told(early)}, but the read began before that change was acknowledged or read elsewhere; repeat the final read.`;
     if (split !== null)
       return `The final read ${told(split)}, and that ${askedWhere(split.witness!)} has it. Its additions and removals allow either, but the nodes do not agree yet.`;
   }

@@ -67,7 +67,7 @@ export function checkEventualCounter(
 
 function doubtAbout(counters: readonly Counter[]): string | null {
   if (counters.every(({ changes }) => changes.length === 0))
-    return "No acknowledged addition changed the counter, so nothing shows that it counts; an addition of a number other than 0 must succeed.";
+    return "No acknowledged addition changed the counter, so the counter was not tested; an addition of a number other than 0 must succeed.";
   for (const { changes, finals } of counters) {
     const unread = changes.findLast(({ returned }) => returned > (finals.at(-1)?.invoked ?? -Infinity));
     if (unread === undefined) continue;
@@ -86,7 +86,7 @@ function notesOn(checker: string, history: History): string[] {
     ...(counts === 0
       ? []
       : [
-          `${plural(counts, "addition was", "additions were")} acknowledged with a count. Such a count may be stale here, so two may be equal; the model counter demands more.`,
+          `${plural(counts, "addition was", "additions were")} acknowledged with a count. This model allows stale counts, so two additions may return the same count. The model "counter" is stricter.`,
         ]),
     ...unjudgedAnswers(additions.filter((addition) => !hasCount(addition))),
   ];

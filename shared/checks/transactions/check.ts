@@ -36,6 +36,6 @@ export function checkTransactions(
   });
   if (plain !== null) return plain;
   throw new Error(
-    `The model "${model}" judges transactions of one read or write each, and here some have several. Check them with --model txn-rw-register.`,
+    `The model "${model}" judges transactions of one read or write each, but this history has transactions with several steps. Check them with --model txn-rw-register.`,
   );
 }

@@ -104,7 +104,7 @@ function judge(
 function tooOpen({ rules, kind }: Question, { limit }: LimitReached): string {
   const clearer = kind === "lists" ? "read the lists more often" : "read each key before writing it";
   const more = limit === "time" ? "time" : "memory";
-  return `No anomaly was found, but too many orders of the writes are open to decide the question (${rules.label}); allow the check more ${more}, use fewer clients or fewer writes for each key, or ${clearer}.`;
+  return `No anomaly was found, but the writes have too many possible orders to reach a verdict (${rules.label}); allow the check more ${more}, use fewer clients or fewer writes for each key, or ${clearer}.`;
 }
 
 function validSummary(

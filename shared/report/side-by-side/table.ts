@@ -193,7 +193,7 @@ export function sideBySide(columns: readonly Column[], { headline, conditions, n
     sections: [...listed.map((fault) => faultSection(fault, whole)), wholeSection(columns, whole)],
     notes: [
       ...notes,
-      ...(isLacking ? [`A run has “${noFigure}” for a fault that it did not have.`] : []),
+      ...(isLacking ? [`“${noFigure}” means that the fault did not occur in that run.`] : []),
       ...(isPartial ? ["The seeds had different faults. A range covers the seeds that had the fault."] : []),
       ...(faults.length < matched.length ? ["Faults during which no request began are not listed."] : []),
       ...(unlisted.length > 0

@@ -25,9 +25,9 @@ function describeIdle({ name, kind, links, isUnused, impact, lost, action }: Fau
   if (lost?.some(isOfNoOp))
     return `${fault} tested no write, because the ${detailOf(lost.find(isOfNoOp), "answer-lost").request} that lost its response changed nothing: name the write that you mean with "after".`;
   if (kind === "answers" && action === undefined)
-    return `${fault} lost no response to a request that was carried out: let it wait for its request with "awaitLoss: 10s" under "planned", check that it matches a request that is still made, or hunt again.`;
+    return `${fault} lost no response to a request that was carried out: add "awaitLoss: 10s" under "planned", so that the fault waits for its request. Otherwise, check that the run still makes a matching request, or hunt again.`;
   if (kind === "answers")
-    return `${fault} lost no response to a request that was carried out: check that "from" is the caller, "to" is the node that responds, and such a request is made meanwhile.`;
+    return `${fault} lost no response to a request that was carried out: check that "from" is the caller, "to" is the node that responds, and such a request is made during the fault.`;
   if (impact === "moot") return `${fault} tested nothing, because the nodes never talk to each other.`;
   return isUnused
     ? `${fault} hit nothing, because the run never used its ${links.size > 0 ? "links" : "node"}: aim it elsewhere, or leave it out.`

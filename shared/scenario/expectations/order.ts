@@ -129,13 +129,13 @@ function holeBefore({ causality, eventLog }: Subject, event: RecordedEvent): str
   for (const id of [...past, event.id]) {
     const one = eventLog.event(id)!;
     if (one.type === "receive" && one.message !== undefined && eventLog.send(one.message) === undefined) {
-      return `The record lacks the send of a ${one.name} that ${one.node} received, so it cannot say what came before.`;
+      return `The record lacks the send of a ${one.name} that ${one.node} received, so the happened-before order cannot be determined.`;
     }
   }
   for (const node of eventLog.lanes) {
     const missing = missingFrom(eventLog.lane(node), (id) => past.has(id) || id === event.id);
     if (missing > 0)
-      return `The record lacks ${plural(missing, "event")} of ${node}, so it cannot say what came before.`;
+      return `The record lacks ${plural(missing, "event")} of ${node}, so the happened-before order cannot be determined.`;
   }
   return null;
 }

@@ -39,7 +39,10 @@ export function* clusterProblems(scenario: Scenario): Generator<Problem> {
   yield* loadProblems(scenario);
   yield* stormProblems(scenario);
   if (calm !== undefined && storm === undefined && planned?.until === undefined && !isOnlyReal(cluster)) {
-    yield { path: ["calm"], message: `"calm" follows a storm, and there is none: use "end"` };
+    yield {
+      path: ["calm"],
+      message: `"calm" is the time after a storm, but the scenario has no "storm": use "end"`,
+    };
   }
 }
 
@@ -103,7 +106,7 @@ function* stormProblems({ storm, cluster }: Scenario): Generator<Problem> {
   if (storm.kinds !== undefined && storm.kinds > storm.faults.length) {
     yield {
       path: ["storm", "kinds"],
-      message: `each run is to have ${storm.kinds} kinds of faults, and "faults" has ${storm.faults.length}`,
+      message: `"kinds" asks for ${storm.kinds} kinds of faults in each run, but "faults" lists only ${storm.faults.length}`,
     };
   }
   if (cluster.nodes.length > 1) return;

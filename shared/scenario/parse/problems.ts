@@ -50,7 +50,7 @@ function slideProblems(scenario: Scenario): Problem[] {
     ...when(
       proof !== undefined && answer === undefined,
       ["proof"],
-      '"proof" is the picture of an answer: add "answer"',
+      '"proof" illustrates the answer, but the lesson has no answer: add "answer"',
     ),
   ];
 }

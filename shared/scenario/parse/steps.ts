@@ -35,7 +35,7 @@ function* timeProblems(steps: readonly Step[]): Generator<Problem> {
     if (within !== undefined && when === undefined) {
       yield {
         path: ["steps", index, "within"],
-        message: `"within" of step ${index + 1} limits a "when", and there is none`,
+        message: `"within" of step ${index + 1} is the timeout for "when", but the step has no "when"`,
       };
     }
     acts += actions.length * (repeat?.times ?? 1);
@@ -61,7 +61,7 @@ function* holdProblems(scenario: Scenario): Generator<Problem> {
     else if (isHandAction(action) && heldFrom === null)
       yield {
         path,
-        message: `"${action.name}" needs messages that wait: add the step "hold: all" before it`,
+        message: `"${action.name}" works only while messages are held: add the step "hold: all" before it`,
       };
     else if (action.name === "release") heldFrom = null;
     else if (heldFrom !== null && mayWaitForEver(action, scenario.steps[path[1] as number]))

@@ -5,7 +5,7 @@ import { duration } from "../../text/duration.ts";
 const id = z.number().int().min(1);
 
 export const replayedSchema = z.strictObject({
-  id: id.describe("Its number in the load that first made it."),
+  id: id.describe("The number of the operation in the original load."),
   at: duration.describe("It begins at this time, or as soon as its client is free."),
   client: id.describe("The number of its client. Each client stays with one node."),
   f: z.string().min(1).describe("The name of the operation."),
@@ -15,7 +15,7 @@ export const replayedSchema = z.strictObject({
     .array(z.number().int())
     .optional()
     .describe(
-      'Your own workload makes the key and the input anew from these random choices. Then "key" and "value" only show what they were.',
+      'Your own workload regenerates the key and the input from these random choices. The fields "key" and "value" then only document the original values.',
     ),
   uses: z
     .array(id)

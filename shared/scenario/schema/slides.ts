@@ -33,7 +33,9 @@ export const stepSlideFields = {
     .array(captionedSchema)
     .max(20)
     .optional()
-    .describe("Further slides of this step, after that of its caption. Each can end at an event of its own."),
+    .describe(
+      "Further slides of this step, shown after the slide with the step's caption. Each slide can end at a different event.",
+    ),
 };
 
 const proofSchema = shotSchema.extend({ look: z.array(label).min(1) });
@@ -44,7 +46,7 @@ const changeSchema = z.strictObject({
   set: z
     .record(z.string().min(1), z.json())
     .describe(
-      'New values by their path in this file: "cluster.w", "steps.2.do.put.w". Lists count from 1. Null removes.',
+      'New values by their path in this file: "cluster.w", "steps.2.do.put.w". List items are numbered from 1. Null removes the field.',
     ),
   answer: caption,
   label: labelsSchema.optional().describe("Further labels, and labels that mean another event in this run."),
@@ -76,7 +78,7 @@ export const slideFields = {
         .min(1)
         .optional()
         .describe(
-          "Labels of the events that answer the question, for the headline of a what-if. By default, those of look.",
+          "Labels of the events that answer the question, for the headline of a what-if. By default, the labels under `look`.",
         ),
     })
     .optional()

@@ -41,7 +41,11 @@ export const eventMatchSchema = z.strictObject({
 });
 export type EventMatch = z.infer<typeof eventMatchSchema>;
 
-const after = label.optional().describe("Only events after this label count. It must be defined further up.");
+const after = label
+  .optional()
+  .describe(
+    "Matches only events after the event with this label. The label must be defined earlier in the file.",
+  );
 
 /** Names for events, and for actions of the lab. */
 export const labelsSchema = z.record(

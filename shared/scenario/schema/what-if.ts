@@ -8,7 +8,13 @@ const oneMessage = z.strictObject({
   message: z.string().min(1).max(100).describe("The kind of message, as on the timeline."),
   from: nodeId,
   to: nodeId,
-  nth: z.number().int().min(1).describe("Counts such messages from the first start of the nodes, from 1."),
+  nth: z
+    .number()
+    .int()
+    .min(1)
+    .describe(
+      "The number of the message among the matching messages since the nodes first started. The first is 1.",
+    ),
 });
 export type OneMessage = z.infer<typeof oneMessage>;
 
@@ -18,18 +24,16 @@ export const whatIfSchemas = {
     .extend({ by: duration })
     .describe("The message arrives later, and others may overtake it."),
   crash: z
-    .strictObject({ node: nodeId, at: duration.describe("Counts from the first start of the nodes.") })
+    .strictObject({ node: nodeId, at: duration.describe("The time since the nodes first started.") })
     .describe("The node is killed, as soon as it has no flush in progress."),
 };
 export const whatIfSchema = oneOf(whatIfSchemas);
 export type WhatIf = z.infer<typeof whatIfSchema>;
 
 export const unstagedSchema = z.strictObject({
-  holds: z
-    .record(z.string(), duration)
-    .describe("By the name of a rule: the longest time for which it lasts."),
+  holds: z.record(z.string(), duration).describe("The maximum duration of each rule, by the rule's name."),
   timersAt: duration.describe(
-    "From this time on, once a what-if has hit, timers have their ordinary lengths. Counts from the first start of the nodes.",
+    "From this time on, once a what-if fault has taken effect, timers have their normal durations. The time is measured from the first start of the nodes.",
   ),
 });
 export type Unstaged = z.infer<typeof unstagedSchema>;

@@ -32,7 +32,7 @@ export function* workloadProblems(
     if ("check" in expectation && expectation.check.model === "workload" && file === undefined)
       yield {
         path: ["expect", index, "check", "model"],
-        message: `the model "workload" is that of your own workload: name its file under "load"`,
+        message: `the model "workload" needs a workload file of your own: name the file under "load"`,
       };
   if (file !== undefined && client.functions.own === undefined)
     yield { path, message: `only real servers take a workload of your own: name a system under "kind"` };

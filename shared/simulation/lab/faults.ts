@@ -111,7 +111,10 @@ export class SimulatedFaults implements LabFaults {
     const { world, supervisor, recorder } = this.#parts;
     return this.#inTurn(id, async () => {
       if (fault.kind === "fail" && fault.operation === "rename")
-        throw new LabError("refused", "A simulated disk renames nothing: let a write or a flush fail.");
+        throw new LabError(
+          "refused",
+          "A simulated disk has no rename operation: make a write or a flush fail instead.",
+        );
       const node = supervisor.get(id);
       recordDiskFault(recorder, node, fault);
       if (fault.kind === "power-cut") world.machines.cutPower(node.machine);

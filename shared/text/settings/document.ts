@@ -40,7 +40,7 @@ export function parseText(text: string, file: string): ParsedText {
     throw new ScenarioError(
       file,
       null,
-      `the file is larger than ${limit / lengthMax} MiB, and no scenario is`,
+      `the file is larger than ${limit / lengthMax} MiB, which is the limit for a scenario`,
     );
   }
   const counter = new LineCounter();

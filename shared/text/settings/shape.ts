@@ -190,7 +190,7 @@ class Diagnoser {
     const strange = written.find((name) => !fields.includes(name));
     if (strange === undefined) {
       return is(
-        `the ${noun} of ${place} has one name, and this one has ${listed(written)}: write them one by one`,
+        `the ${noun} of ${place} must have exactly one name, but has ${listed(written)}: write each as a separate ${noun}`,
       );
     }
     const hint = suggestion(strange, fields) || `: choose from ${fields.join(", ")}`;

@@ -123,7 +123,7 @@ it.each(
 });
 
 it("says when a file has the wrong ending", () => {
-  expect(() => evaluated("let a: number", "f.js")).toThrow(/^f.js:1: .*end its name in \.ts/);
+  expect(() => evaluated("let a: number", "f.js")).toThrow(/^f.js:1: .*give the file the extension \.ts/);
   expect(() => evaluated("1", "f.py")).toThrow(/^f.py: The file is not TypeScript or JavaScript/);
 });
 

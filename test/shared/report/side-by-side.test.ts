@@ -105,7 +105,7 @@ Whole run
       ["During “cut” (until the end)", "–", "3 %"],
       ["During the 2nd “kill” (until the end)", "2 %", "–"],
     ]);
-    expect(textOf(table)).toContain("a fault that it did not have");
+    expect(textOf(table)).toContain("means that the fault did not occur in that run");
   });
 
   it("gives the length of a fault over all runs", () => {

@@ -80,7 +80,11 @@ describe("files that are no scenario", () => {
       bomb,
       "bad.yaml: its aliases (*name) expand to too much data: write out their values.",
     ],
-    ["2 MiB", `name: ${"x".repeat(2 ** 21)}`, "bad.yaml: the file is larger than 1 MiB, and no scenario is."],
+    [
+      "2 MiB",
+      `name: ${"x".repeat(2 ** 21)}`,
+      "bad.yaml: the file is larger than 1 MiB, which is the limit for a scenario.",
+    ],
     ["a deep nest", "[".repeat(5_000), "bad.yaml:1: it is nested too deeply."],
     ["a deep nest of lines", "- ".repeat(50_000), "bad.yaml:1: it is nested too deeply."],
   ])("%s", (_, text, message) => expect(refusal(text)).toBe(message));

@@ -6,7 +6,9 @@ import { eventMatchSchema } from "../terms.ts";
 const phrase = z.string().max(60);
 
 export const saidSchema = z.strictObject({
-  text: phrase.optional().describe("Replaces the usual words. {name} is that detail of the event."),
+  text: phrase
+    .optional()
+    .describe("Replaces the usual words. {name} is replaced by the event's detail of that name."),
   note: phrase.optional().describe("A second, smaller line."),
   tone: z.enum(["good", "bad"]).optional(),
   on: z
@@ -28,16 +30,18 @@ const pair = z.tuple([label, label]);
 
 export const diagramSchema = z
   .strictObject({
-    keys: z.array(key).describe("The keys whose requests are drawn. The lanes show the values of the first."),
+    keys: z
+      .array(key)
+      .describe("The keys whose requests are drawn. The lanes show the values of the first key."),
     lanes: nodeIds.describe("The nodes that are drawn, from top to bottom."),
     from: label.describe("The diagram begins here. By default, at the first step with a caption."),
     hide: z.array(eventMatchSchema).describe("Events that are left out, with their messages."),
     also: z.array(eventMatchSchema).describe("Events that are drawn although they carry no data."),
-    only: z.array(label).describe("No other events are drawn, except those under look and say."),
+    only: z.array(label).describe("No other events are drawn, except the events under `look` and `say`."),
     words: z
       .record(z.string(), phrase)
       .describe(
-        "Words for all messages of a type, or all events with a name or text, also in a what-if. {name} is that field.",
+        "Words for all messages of a type, or all events with a name or text, also in a what-if. {name} is replaced by the field of that name.",
       ),
     say: z.record(label, z.union([phrase.transform((text): Said => ({ text })), saidSchema])),
     clients: z.boolean().describe("Whether clients have rows of their own."),

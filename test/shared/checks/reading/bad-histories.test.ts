@@ -35,7 +35,7 @@ describe("bad files", () => {
     [
       "a return of something else",
       jsonLines(invoke(0, "write"), ok(0, "read")),
-      /line 2: read returns, but process 0 is in the write of line 1/,
+      /line 2: read returns, but the pending operation of process 0 is the write of line 1/,
     ],
     [
       "a return for another key",

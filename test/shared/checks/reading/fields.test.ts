@@ -57,8 +57,8 @@ describe("a known field", () => {
       0,
     ].map((condition): [string, RegExp] => [put({ if: condition }), /line 1: "if" must have one field/]),
     [call("get", { if: { version: 0 } }), /line 1: "if" is judged only on a put/],
-    [put({}, { if: { version: 0 } }), /line 2: the field if belongs on the invocation/],
-    [put({ if: { version: 1 } }, { if: { version: 0 } }), /line 2: the field if belongs/],
+    [put({}, { if: { version: 0 } }), /line 2: the field "if" belongs on the invocation/],
+    [put({ if: { version: 1 } }, { if: { version: 0 } }), /line 2: the field "if" belongs/],
     [put({ version: 7 }), /line 1: "version" belongs on an ok/],
     [
       put({ if: { version: 0 } }, { error: "compare_failed" }),

@@ -139,7 +139,7 @@ describe("EDN that leaves out operations", () => {
 
   it("does not guess what two of them in a row leave out", () => {
     expect(() => read(`#_ #_ {:process 7} {:process 8}\n${pair}`, "h.edn")).toThrow(
-      /^h\.edn line 1: write #_ right before each map it leaves out\.$/,
+      /^h\.edn line 1: "#_ #_" is not supported; write one #_ directly before each map to discard\.$/,
     );
   });
 });

@@ -61,10 +61,10 @@ describe.each(["set-full", "g-set", "broadcast"] as const)("%s", (model) => {
     ["n0 add 1; n1 read []; n0 final [1]", /^The last read on n1/],
     ["n0 add 1; n1 read []; n1 final [] ?; n0 final [1]", /^The last read on n1/],
     ["n0 add 1; n0 read []; n0 final [] !; n1 final [] ?", /^No final read succeeded/],
-    ["n0 add 1; n0 add 2 ?; n1 final [1]; n0 final [1,2]", /^The final read on n1 .* read there once more/],
+    ["n0 add 1; n0 add 2 ?; n1 final [1]; n0 final [1,2]", /^The final read on n1 .* repeat the final read/],
     ["n0 add 1; n0 read [1]; n0 add 2", /^No read shows what became of 1 acknowledged/],
     ["n0 add 1; n0 read [] ?", /^No read shows/],
-    ["n0 add 1 !; n0 read []", /nothing shows that any was kept/],
+    ["n0 add 1 !; n0 read []", /nothing shows that the set retains/],
   ])("is unknown for %s", (text, summary) => {
     expect(check(text)).toMatchObject({ verdict: "unknown", summary: expect.stringMatching(summary) });
   });

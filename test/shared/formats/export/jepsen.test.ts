@@ -144,6 +144,8 @@ describe("a session by hand", () => {
       { ...events[0]!, seq: 99, at: 1e6, name: "raft-request", detail: { keys } },
     ];
     expect(exported("edn", noted(["other"])).warnings.join()).toMatch(/leaves out 1 key .* such as other/);
-    expect(() => exported("edn", noted(["k", "other"]))).toThrow(/take the history.jsonl of the run/);
+    expect(() => exported("edn", noted(["k", "other"]))).toThrow(
+      /used by a transaction.*check the history.jsonl of the run/,
+    );
   });
 });

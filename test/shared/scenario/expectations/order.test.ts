@@ -160,7 +160,8 @@ describe("before, concurrent, past", () => {
     const holes = { ...label, d: { node: "B", type: "receive", text: "m1" } } as const;
     expect(judged({ concurrent: ["d", "f"] }, { events: lacking }, holes)).toMatchObject({
       verdict: "unknown",
-      found: "The record lacks the send of a TELL that C received, so it cannot say what came before.",
+      found:
+        "The record lacks the send of a TELL that C received, so the happened-before order cannot be determined.",
     });
     expect(judged({ before: ["a", "f"] }, { events: lacking }, holes).verdict).toBe("unknown");
     expect(
@@ -172,7 +173,7 @@ describe("before, concurrent, past", () => {
     const inGap = { ...label, a: { node: "A", type: "send", text: "m1" } } as const;
     expect(judged({ concurrent: ["e", "g"] }, { events: gap }, inGap)).toMatchObject({
       verdict: "unknown",
-      found: "The record lacks 1 event of A, so it cannot say what came before.",
+      found: "The record lacks 1 event of A, so the happened-before order cannot be determined.",
     });
   });
 });

@@ -170,7 +170,9 @@ describe("a write whose last attempt has failed", () => {
     const { verdict, evidence, notes = [] } = judged(scenarioOf("lin-kv", 2, load), busy());
     expect([verdict, notes]).toEqual(["unknown", []]);
     expect(evidence?.missing).toEqual([
-      expect.stringMatching(/^No cas succeeded in \d+ attempts of the load, but only after it, /),
+      expect.stringMatching(
+        /^No cas succeeded in \d+ attempts during the load \(the first success came after the load\), /,
+      ),
     ]);
     const graded = scenarioOf("lin-kv", 2, `${load}\nexpect: [workload: { maelstromRules: true }]`);
     expect(judged(graded, busy()).verdict).toBe("violated");

@@ -158,7 +158,7 @@ describe("a new cluster", () => {
 it("refuses what a simulated disk does not have", async () => {
   const lab = await started();
   const fault = { kind: "fail", operation: "rename", nth: 1, lasts: "once" } as const;
-  await expect(lab.call("disk.fault", { node: "node-1", fault })).rejects.toThrow("renames nothing");
+  await expect(lab.call("disk.fault", { node: "node-1", fault })).rejects.toThrow("has no rename operation");
   await expect(lab.call("node.restart", { node: "node-1", clockStore: "file" })).rejects.toThrow(
     "has no files",
   );

@@ -198,7 +198,7 @@ describe("faults", () => {
 
   it("that met no message leave a pass with a warning, in a replay and by Maelstrom's rules", () => {
     const sent = { node: "n0", peer: "n1", type: "send", op: "put", name: "X" };
-    const warnings = ["No fault tested anything, so a bug that needs one could not show."];
+    const warnings = ["No fault tested anything, so the run could not reveal a bug that needs a fault."];
     for (const rest of [replay, `${storm("partition")}\nexpect: [workload: { maelstromRules: true }]`]) {
       expect(judged({ rest, events: [sent, partition] })).toMatchObject({ verdict: "holds", warnings });
       expect(judged({ rest, events: [sent, partition, lost] }).warnings).toEqual([]);
