@@ -175,7 +175,7 @@ function Relations(props: EventInspectorProps) {
         {!seesInside && <p className={styles["quiet"]}>{coneCaveat(props.eventLog)}</p>}
         {conesWithGaps(props.eventLog, event).length > 0 && (
           <p className={styles["quiet"]}>
-            These numbers may be inexact: a gap in the recording may hide messages that order more events.
+            These numbers may be inexact: a recording gap may hide messages that order more events.
           </p>
         )}
       </Section>
