@@ -58,7 +58,7 @@ export async function ensureBuilt(root) {
   if (why === null) return;
   if (!parts.every((part) => isWhole(dist, last, part))) {
     say(
-      `Lightcone has not been built yet, and ${dist} cannot be written (${why}): make that possible, have the owner of the folder start it once, or use a copy of your own.`,
+      `Lightcone has not been built yet, and ${dist} cannot be written (${why}): make the folder writable, have its owner start Lightcone once, or use a copy of your own.`,
     );
     process.exit(2);
   }
@@ -161,7 +161,7 @@ async function othersAreDone(dist) {
     if (typeof pid !== "number") continue;
     const latest = Date.now() + waitMsMax;
     while (isRunning(pid) && readJson(join(folder, markName)) !== null && Date.now() < latest) {
-      if (!hasWaited) say("Another start is building Lightcone: waiting for it …");
+      if (!hasWaited) say("Another process is building Lightcone: waiting for it …");
       hasWaited = true;
       await new Promise((resolve) => setTimeout(resolve, 100));
     }

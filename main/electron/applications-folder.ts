@@ -15,7 +15,7 @@ export async function offerMove(window: BrowserWindow, preferences: Preferences)
     type: "question",
     message: "Move Lightcone to the Applications folder?",
     detail:
-      "Where it is now, it stops working when its disk is ejected or its file is moved. It starts again after the move.",
+      "In its current location, Lightcone stops working if its disk is ejected or its file is moved. Lightcone restarts after the move.",
     buttons: ["Move to Applications", "Not now"],
     cancelId: 1,
     checkboxLabel: "Do not ask again",

@@ -20,7 +20,7 @@ function describeStudioWork({ studio: { hunt, speed, run } }: LabState): string[
 function describeCluster({ nodes, joined }: LabState): string[] {
   if (nodes.length === 0) return [];
   if (joined !== undefined)
-    return ["The recording ends and is kept. The nodes go on, without the lab's faults."];
+    return ["The recording ends and is kept. The nodes keep running, without the lab's faults."];
   return nodes.some(({ storage }) => storage.log === "memory")
     ? ["The cluster ends. Its recording is kept, but its data is in memory and will be lost."]
     : ["The cluster ends. Its recording and its data are kept: you can resume it under Recordings."];

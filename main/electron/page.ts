@@ -17,8 +17,10 @@ const crashesMs = 60_000;
 
 /** After these reasons, a reload would end in the same way. */
 const lasting: Readonly<Record<string, string>> = {
-  "launch-failed": "The system did not start its process. Security software may have stopped it.",
-  "integrity-failure": "The system found its program changed: install Lightcone again.",
+  "launch-failed":
+    "The operating system did not start the window's process. Security software may have stopped it.",
+  "integrity-failure":
+    "The window's program failed the operating system's integrity check: install Lightcone again.",
 };
 
 export interface PageWays {

@@ -19,7 +19,7 @@ export function problemOfFolders(
     }
     const other = seen.get(name.toLowerCase());
     if (other !== undefined && other !== name) {
-      return `"${other}" and "${name}" are one name to ${system}, and each node needs a folder of its own: give one another name`;
+      return `"${other}" and "${name}" are the same name on ${system}, and each node needs a folder of its own: rename one of the nodes`;
     }
     seen.set(name.toLowerCase(), name);
   }

@@ -106,7 +106,7 @@ function fromSlurm(
   const tasks = min === max ? `Slurm's task ${id}` : `Slurm's ${count} tasks from ${min} to ${max}`;
   if (numbering === null) {
     throw badInput(
-      `The number of shards cannot be told from ${tasks}: submit a range like --array=1-8, or write --shard auto/N to give task i the shard i/N.`,
+      `The number of shards cannot be determined from ${tasks}: submit a range like --array=1-8, or write --shard auto/N to give task i the shard i/N.`,
     );
   }
   const advice = known === null ? `use an array of ${wanted} tasks` : "name another folder with --out";

@@ -72,7 +72,7 @@ export function violatedRunIn(folder: string, verb: string): RunFacts {
         : `${folder} is not the folder of a run, because it has no ${runFiles.run}.`,
     );
   if (facts.verdict === "holds")
-    throw badInput(`The run in ${folder} held, so it has no failure to ${verb}.`);
+    throw badInput(`The run in ${folder} met all expectations, so it has no failure to ${verb}.`);
   if (facts.verdict === "unknown")
     throw badInput(
       `The run in ${folder} was interrupted or could not be judged, so it has no failure to ${verb}. Its ${runFiles.verdict} says why.`,

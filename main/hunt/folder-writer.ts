@@ -99,7 +99,7 @@ export class FolderWriter {
     if (this.#drafts === null || existsSync(join(this.#drafts, markName))) return;
     throw new LabError(
       "refused",
-      `Another process has taken over the hunt in ${this.#folder}, or has deleted it: this one ends.`,
+      `Another process has taken over the hunt in ${this.#folder}, or has deleted it, so this process exits.`,
     );
   }
 

@@ -302,7 +302,7 @@ class Hunt {
     this.#fail(
       new LabError(
         "internal",
-        `A thread of the hunt died ${describeWork(work)} (${why.replace(/\.$/, "")}): what was found is kept in ${this.#options.folder}; go on with --resume, with fewer --jobs where memory was short.`,
+        `A thread of the hunt died ${describeWork(work)} (${why.replace(/\.$/, "")}). The results so far are kept in ${this.#options.folder}. Continue with --resume, and use fewer --jobs if memory ran out.`,
       ),
     );
   }

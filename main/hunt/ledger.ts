@@ -141,7 +141,7 @@ function earlier(
     return null;
   }
   if (there.head.kind === "merged")
-    throw badInput(`${folder} holds a merged hunt: go on with its shards, or ${elsewhere}.`);
+    throw badInput(`${folder} holds a merged hunt: resume its shards instead, or ${elsewhere}.`);
   const [was, is] = [there.head.origin?.source, origin?.source];
   if (was !== undefined && was.file === is?.file && was.text !== is.text)
     throw badInput(

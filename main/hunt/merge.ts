@@ -126,7 +126,7 @@ function assertSameHunt(one: LedgerContents, other: LedgerContents): void {
   const [a, b] = [one.head.hunt, other.head.hunt];
   const refuse = (how: string): never => {
     throw badInput(
-      `${one.folder} and ${other.folder} are not shards of one hunt (${how}): name only the folders of one.`,
+      `${one.folder} and ${other.folder} are not shards of one hunt (${how}): name only folders of the same hunt.`,
     );
   };
   if (a.scenario !== b.scenario)

@@ -288,7 +288,7 @@ class RealHunt {
     if (!this.#options.stopAtFirst || this.#done === this.#queue.total) return;
     const { seed, found } = this.#failures[0]!;
     throw badInput(
-      `The first ${unjudgedMax} runs had no verdict, so the hunt ends: look at the run in ${this.#options.folder}, or go on with --collect.\nSeed ${seed}: ${found}`,
+      `The first ${unjudgedMax} runs had no verdict, so the hunt ends: look at the run in ${this.#options.folder}, or continue with --collect.\nSeed ${seed}: ${found}`,
     );
   }
 

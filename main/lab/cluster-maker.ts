@@ -242,7 +242,7 @@ export class ClusterMaker {
     if (last.problem === null || other === undefined) return last.name;
     throw new LabError(
       "wrong_state",
-      `${last.name} cannot be resumed. ${last.problem} The one before can be: --resume ${other.name}.`,
+      `${last.name} cannot be resumed. ${last.problem} An earlier cluster can be resumed: --resume ${other.name}.`,
     );
   }
 

@@ -80,7 +80,7 @@ export function readRecord(folder: string): ClusterRecord | string | null {
       format?: unknown;
     };
     if (typeof found.format === "number" && found.format > clusterFormatMax)
-      return "A newer Lightcone has made it: resume it with that one.";
+      return "A newer version of Lightcone created this cluster: resume it with that version.";
     const record = recordSchema.parse(found);
     // It throws when the settings that name code are not valid.
     codeFilesOfRecord(record);

@@ -248,7 +248,7 @@ export class Clusters {
     if (found !== null) return found;
     return this.#isMarked(name)
       ? "The lab ended before its nodes had started."
-      : "An earlier version of Lightcone made it, which did not record how its nodes are started.";
+      : "An earlier version of Lightcone created this cluster, and did not record how its nodes are started.";
   }
 
   #problemOf({ name, roster, isDeleted, settings }: ClusterRecord): string | null {
@@ -292,7 +292,7 @@ function deleteCopies(folder: string, nodes: readonly string[]): void {
 }
 
 const inUse = (dataDir: string) =>
-  new LabError("wrong_state", `${dataDir} is in use by a running node: end that one first.`);
+  new LabError("wrong_state", `${dataDir} is in use by a running node: stop that node first.`);
 
 /** The time when the cluster began, from its name, which holds it in UTC. */
 function beginningOf(name: string): number {

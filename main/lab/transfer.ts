@@ -133,7 +133,7 @@ export class Transfer {
       }
     }
     throw badInput(
-      "The import ended unexpectedly, also with a small part of its input, perhaps for lack of memory: give it more, or import a smaller file.",
+      "The import ended unexpectedly, even with a small part of its input. It may have run out of memory: make more memory available, or import a smaller file.",
     );
   }
 

@@ -93,7 +93,7 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
     "transfer.check"({ transfer: id, ...wish }) {
       const transfer = find(id);
       const { uploads, output } = transfer;
-      if (uploads.size !== 1) throw badInput("A check takes one file: write it first.");
+      if (uploads.size !== 1) throw badInput("A check takes one file: upload the file first.");
       const [path, name] = [...uploads][0]!;
       transfer.start(async () => {
         const { model } = await transfer.run(entry, { kind: "history", path, name, output, ...wish });

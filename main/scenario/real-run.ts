@@ -111,7 +111,7 @@ export function assertPlayable(scenario: Scenario, bytes = totalmem()): void {
   if (needed <= bytes) return;
   const other = isOnlyReal(cluster) ? "" : ", or play the scenario with lightcone simulate";
   throw badInput(
-    `The ${cluster.nodes.length} nodes are as many processes and need about ${gibibytes(needed)} GiB, and this machine has ${gibibytes(bytes)}: take fewer${other}.`,
+    `The ${cluster.nodes.length} nodes each run as a process and together need about ${gibibytes(needed)} GiB, and this machine has ${gibibytes(bytes)}: use fewer nodes${other}.`,
   );
 }
 

@@ -382,7 +382,7 @@ export function readRunFolder(folder: string): {
     run = readRunFacts(folder);
   } catch (error) {
     const why = error instanceof z.ZodError ? "it is not what a run writes" : (error as Error).message;
-    throw badInput(`${path} cannot be read (${why}): name a folder that a run has left.`);
+    throw badInput(`${path} cannot be read (${why}): name the output folder of a run.`);
   }
   return closing(SessionFile.open(join(folder, runFiles.session), true), (session) => ({
     ...run,

@@ -224,7 +224,7 @@ export class Recorder {
     if (!isDamaged) {
       this.#options.onNotice(
         "error",
-        `Nothing is being recorded: the recording file ${this.#file.path} cannot be written (${why}). Free some space on its disk, and recording goes on by itself.`,
+        `Nothing is being recorded: the recording file ${this.#file.path} cannot be written (${why}). Free some space on its disk, and recording resumes automatically.`,
       );
     }
   }
@@ -235,7 +235,7 @@ export class Recorder {
     this.#isSuspended = false;
     this.#file.trouble = null;
     const missing = this.#readLeftOut();
-    if (missing === 0) this.#options.onNotice("info", "Recording goes on, and nothing is missing.");
+    if (missing === 0) this.#options.onNotice("info", "Recording has resumed, and nothing is missing.");
     else {
       this.#ending = "gap";
       this.#renew("gap");
@@ -273,7 +273,7 @@ export class Recorder {
       const kept = isWhole ? "Everything recorded so far was kept, and recording" : "Recording";
       this.#options.onNotice("warning", `${sentence} ${kept} goes on in a new file, ${file.path}.`);
     } catch (error) {
-      const trouble = `${sentence} Nothing is being recorded, because no other can be begun (${messageOf(error)}).`;
+      const trouble = `${sentence} Nothing is being recorded, because a new recording file cannot be created (${messageOf(error)}).`;
       if (this.#file.trouble !== trouble) this.#options.onNotice("error", trouble);
       this.#file.trouble = trouble;
     }

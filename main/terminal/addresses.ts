@@ -14,7 +14,7 @@ export function describeAddresses({ system }: LabState): string[] {
   ]);
   const location =
     system.clientsAt === null
-      ? "No partition affects it, unless --clients-at gives it the location of a node."
+      ? "No partition affects your client, unless --clients-at places it at a node."
       : `It is located at ${system.clientsAt}.`;
   return [`Your own client can use these addresses. ${location}`, ...aligned([["node", ...ports], ...rows])];
 }

@@ -202,7 +202,7 @@ function weakerModel(model: ModelName, history: History, { verdict }: Verdict, l
 function adviseInitial({ value, explains }: LikelyInitial): string {
   const option = `--initial ${typed(value)}`;
   return explains
-    ? `Every response is explained if ${inShort(value)} was there before its first operation: then check it with ${option}.`
+    ? `Every response is explained if ${inShort(value)} was the initial value. If it was, check the history with ${option}.`
     : `Nobody wrote ${inShort(value)}, which was read: if it was there before the first operation, say so with ${option}.`;
 }
 

@@ -49,7 +49,7 @@ export function* pageOf(
 ): Generator<string> {
   if (events.length > pageEventsMax)
     throw badInput(
-      `A page holds up to ${pageEventsMax} events, and these are ${events.length}: choose a part.`,
+      `A page holds up to ${pageEventsMax} events, and this export has ${events.length}: choose a part.`,
     );
   const scenario = scenarioOf(source);
   // The name of a lesson may give its answer away.

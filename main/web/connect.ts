@@ -24,7 +24,7 @@ export async function connectToLab(address: string, openSocket: OpenSocket): Pro
   await new Promise<void>((resolve, reject) => {
     const cancel = scheduleInNode(connectTimeoutMs, () => {
       connection.close();
-      const message = `No lab responds at ${origin}, or the token in the address is not its own. Start one with "lightcone lab".`;
+      const message = `No lab responds at ${origin}, or the token in the address is wrong. Start a lab with "lightcone lab".`;
       reject(new LabError("unreachable", message));
     });
     connection.onConnected(() => {

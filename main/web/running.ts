@@ -20,7 +20,7 @@ export function assertCanAnnounce(dataDir: string): void {
   if (!existsSync(file) || addressIn(file) !== null) return;
   throw new LabError(
     "refused",
-    `The lab cannot write ${file}, which is not its own: move it away, or choose another --data-dir.`,
+    `The lab cannot write ${file}, because Lightcone did not create that file: move it away, or choose another --data-dir.`,
   );
 }
 

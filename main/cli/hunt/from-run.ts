@@ -22,13 +22,13 @@ export function failedRunOf(
   if (!isFolder || namesAlgorithm(typed) || publishedBugPath(typed) !== null) return null;
   if (isHuntFolder(typed))
     throw badInput(
-      `${typed} holds a hunt: name one of its runs, such as ${join(typed, "seed-1")}, or go on with its own command and --resume.`,
+      `${typed} holds a hunt: name one of its runs, such as ${join(typed, "seed-1")}, or repeat the hunt's command with --resume.`,
     );
   const failed = readFailedRun(typed, version);
   const flag = searchFlags.find(isTyped);
   if (flag === undefined) return failed;
   throw badInput(
-    `--${flag} is for a search, and ${typed} has one failure: leave it out, or hunt ${join(typed, runFiles.scenario)}.`,
+    `--${flag} is for a search, and ${typed} has one failure: leave out the flag, or hunt ${join(typed, runFiles.scenario)}.`,
   );
 }
 
@@ -36,5 +36,5 @@ export function failedRunOf(
 export function assertApart({ folder }: FailedRun, out: string): void {
   const isThere = statSync(out, { throwIfNoEntry: false }) !== undefined;
   if (isThere && isWithin(realpathSync(out), realpathSync(folder)))
-    throw badInput(`${out} has the failed run itself: name another folder for the hunt with --out.`);
+    throw badInput(`${out} contains the failed run itself: name another folder for the hunt with --out.`);
 }

@@ -46,7 +46,7 @@ export function keepCommand(version: string): Command {
 
 function keep(typed: string, file: string, flags: KeepFlags, version: string): void {
   if (statSync(typed, { throwIfNoEntry: false })?.isDirectory() !== true)
-    throw badInput(`${typed} is not a folder: name that of a failed run or of a hunt.`);
+    throw badInput(`${typed} is not a folder: name the folder of a failed run or of a hunt.`);
   if (!/\.ya?ml$/i.test(file))
     throw badInput(`${file} is not the name of a scenario: let it end in ".yaml".`);
   if (isResult(file))
@@ -136,7 +136,7 @@ function warningsOf({ run, scenario, paths, rate }: KeptScenario, file: string, 
     run.version !== version &&
       `Lightcone ${run.version} made the run, so see whether this version fails too.`,
     Boolean(scenario.byHand) &&
-      'Its steps name single messages. If the fixed code sends others, the verdict is "unknown": then hunt again.',
+      'The steps of the scenario name individual messages. If the fixed code sends different messages, the verdict is "unknown". In that case, hunt again.',
   ].filter((text) => text !== false);
 }
 

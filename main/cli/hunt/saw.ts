@@ -70,7 +70,7 @@ export const neverTrueFindings = (
 export function untestedWarnings({ done, failures, untested = 0 }: Results): string[] {
   if (untested === 0 || failures.some(({ verdict }) => verdict === "violated")) return [];
   return [
-    `In ${untested} of ${plural(done, "run")}, no fault tested anything, so a bug that needs one could not show.`,
+    `In ${untested} of ${plural(done, "run")}, no fault tested anything, so those runs could not reveal a bug that needs a fault.`,
   ];
 }
 
@@ -78,7 +78,7 @@ export function sawLines(results: Results, isShard = false): string[] {
   const rows = sawRows(results);
   const never = neverTrueFindings(results).map(({ found }) => found);
   const advice = isShard
-    ? "Another shard may have reached it: hunt merge decides."
+    ? "Another shard may have reached that case: hunt merge checks all shards together."
     : "Try more seeds, or check that the assumptions and the actions allow it.";
   return [
     ...(rows.length > 0 ? ["the hunt saw:"] : []),

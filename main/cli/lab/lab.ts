@@ -355,7 +355,7 @@ async function runLab(flags: LabFlags, version: string): Promise<void> {
 /** Reports how the desktop host has ended. Sets the exit code, unless the browser is to take over. */
 function needsBrowser({ exitCode, failure }: WindowOutcome, { host }: LabFlags): boolean {
   if (failure !== null && host !== "desktop") {
-    print(`${failure} The same lab opens in the browser. With --host browser, the window is not tried.`);
+    print(`${failure} The same lab opens in the browser. Use --host browser to skip the desktop window.`);
     return true;
   }
   if (failure !== null) tell(failure);
@@ -371,7 +371,7 @@ async function fetchDesktop(): Promise<string | null> {
     if (status.isTerminal) status.show(`Fetching Electron, once: ${bar} ${Math.round(share * 100)} %`);
   });
   status.clear();
-  return obstacle === null ? null : `${obstacle} With --host browser it is not tried.`;
+  return obstacle === null ? null : `${obstacle} Use --host browser to skip the desktop window.`;
 }
 
 function runDesktop(flags: LabFlags): Promise<WindowOutcome> {

@@ -38,7 +38,12 @@ export const usualRunFolder = (name: string, seed: number | string): string => `
 export const runCommandFor = (name: string, aboutSeed: string, offer: Offer): Command =>
   new ScenarioCommand(name, offer)
     .argument("<file>", scenarioOrAlgorithm)
-    .option("--seed <number>", `${aboutSeed}; without it, a scenario's "seed" comes first`, parseSeed, 1)
+    .option(
+      "--seed <number>",
+      `${aboutSeed}; without this flag, a scenario's "seed" field overrides the default`,
+      parseSeed,
+      1,
+    )
     .option(
       "--out <folder>",
       `the output folder of the run (default: ${usualRunFolder("<scenario>", "<seed>")})`,

@@ -167,7 +167,7 @@ function watcher(): Watcher {
 function differenceFromHash({ traceSha256 }: SimulationResult, expected: string | undefined): string[] {
   if (expected === undefined || expected.toLowerCase() === traceSha256) return [];
   return [
-    `The trace is not the expected one (${expected}): give --compare a folder of that run to see the first event that differs.`,
+    `The trace is not the expected one (${expected}): give --compare the folder of the expected run to see the first event that differs.`,
   ];
 }
 

@@ -10,7 +10,7 @@ const entriesShown = 8;
 
 const meaning = "The node cannot know which timestamps it has given out.";
 const advice =
-  'Replace the file with JSON like {"node-1":42}, with a counter that the node never reached. Or start the node: without --recovery=strict, it takes the clock from its log and advances it by a million.';
+  'Replace the file with JSON like {"node-1":42}, with a counter that the node never reached. Or start the node: without --recovery=strict, the node takes the clock from its log and advances the clock by a million.';
 
 /** Throws what the file system throws. */
 export function checkClock(path: string, file: string): FileReport {

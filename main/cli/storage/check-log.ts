@@ -50,7 +50,7 @@ function reportOf(
     .filter(({ kind }) => kind === "torn-tail")
     .map(
       ({ message }) =>
-        `${message} That is a torn tail and not damage: the next start cuts it off and keeps a copy.`,
+        `${message} That is a torn tail and not damage: the node truncates the tail at its next start, and keeps a copy.`,
     );
   return { ...fileReport({ file, what, bytes }, contents, found), remarks };
 }

@@ -57,7 +57,7 @@ function directoryAt(path: string): Target {
   throw new TargetError(
     names.length === 0
       ? `The directory ${path} is empty.`
-      : `The directory ${path} holds nothing of a node: name a data directory, or its log.`,
+      : `The directory ${path} contains no files of a node: name a data directory, or its log.`,
   );
 }
 

@@ -37,7 +37,7 @@ export function validateCommand(): Command {
 const helpText = `
 Every checksum is verified, and nothing is changed. The node may be running.
 
-An unfinished last write (a torn tail) is not damage: it was never acknowledged, and the next start cuts it off.
+An unfinished last write (a torn tail) is not damage: it was never acknowledged, and the node truncates it at startup.
 The recovery guide explains each kind of damage and how to recover from it:
 ${installedPath("docs", "recovery.md")}
 

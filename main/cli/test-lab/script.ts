@@ -106,7 +106,7 @@ export class Script implements StepSource {
       if (this.#closedAtMs !== undefined)
         throw new LabError(
           "refused",
-          "The system takes no more steps after verify(): await each one before it.",
+          "The system takes no more steps after verify(): await each step before calling verify().",
         );
       this.#carryOut(id, request);
     } catch (error) {

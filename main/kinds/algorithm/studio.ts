@@ -59,7 +59,11 @@ export class Algorithms {
       },
       "algorithm.watch": ({ path }) => this.#watch(userPath(path)),
       "algorithm.read": () => {
-        if (this.#file === null) throw new LabError("wrong_state", "The lab watches no file: open it again.");
+        if (this.#file === null)
+          throw new LabError(
+            "wrong_state",
+            "The lab is not watching an algorithm file: open the file again.",
+          );
         const { text, state } = this.#file;
         return { path: state.path, file: basename(state.path), text };
       },

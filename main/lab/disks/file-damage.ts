@@ -54,7 +54,9 @@ export function pathWithin(dataDir: string, name: string): string {
   const path = join(dataDir, name);
   const inside = relative(dataDir, path);
   if (isAbsolute(name) || inside === "" || inside.split(sep)[0] === "..") {
-    throw badInput(`"${name}" is not in the data directory: name a file as its listing does.`);
+    throw badInput(
+      `"${name}" is not in the data directory: use a file name from the node's storage listing.`,
+    );
   }
   try {
     // A file with a second name (a hard link) may also be in use somewhere else.
@@ -70,7 +72,7 @@ export function pathWithin(dataDir: string, name: string): string {
     throw badInput(`There is no file ${name} in ${dataDir}: look at the storage again.`);
   }
   throw badInput(
-    `${name} is not a file that this node has written: choose one of those that its storage lists.`,
+    `${name} is not a file that this node has written: choose a file from the node's storage listing.`,
   );
 }
 
@@ -119,7 +121,9 @@ function cutting(path: string, name: string, bytes: number): PlannedDamage {
     const { size } = fstatSync(file);
     if (bytes >= size) throw badInput(`${name} has ${size} bytes: truncate it to fewer than that.`);
     if (size - bytes > keptBytesMax)
-      throw badInput(`That would cut off ${size - bytes} bytes, and the lab keeps at most ${keptBytesMax}.`);
+      throw badInput(
+        `That would cut off ${size - bytes} bytes, and the lab keeps at most ${keptBytesMax} bytes to undo a truncation.`,
+      );
     return readAt(file, bytes, size - bytes);
   });
   return {

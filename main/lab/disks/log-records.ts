@@ -107,7 +107,10 @@ function planRowDamage(dataDir: string, position: number): PlannedDamage {
     undo: () => {
       attempt(dataDir, false, (rows) => {
         if (!isThere(rows))
-          throw new LabError("wrong_state", `The node has written there since: nothing was repaired.`);
+          throw new LabError(
+            "wrong_state",
+            `The node has overwritten the damaged record: nothing was repaired.`,
+          );
         rows.put(position, before);
       });
       isUndone = true;

@@ -39,6 +39,11 @@ function obstacleAt({ id, standing }: NodeStanding, need: Need): string | null {
 /** Each sender makes the faults of its own links. If one did not, the lab would show a partition that does not exist. */
 function obstacleToLinks({ id, standing, isAbsent }: NodeStanding): string | null {
   if (standing !== null)
-    return standing.faultsRefusal && `Network faults need every running node. ${standing.faultsRefusal}`;
-  return isAbsent ? null : `Network faults need every running node, and the lab has no connection to ${id}.`;
+    return (
+      standing.faultsRefusal &&
+      `Every running node must take part in a network fault. ${standing.faultsRefusal}`
+    );
+  return isAbsent
+    ? null
+    : `Every running node must take part in a network fault, but the lab has no connection to ${id}.`;
 }

@@ -392,6 +392,6 @@ export class Supervisor implements NodeOwner {
 
 function sentenceOf({ id }: ManagedNode, { code, signal, stderrTail }: NodeExit): string {
   if (signal !== null) return `${id} was ended by ${signal} from outside the lab.`;
-  if (code === 0) return `${id} ended by itself or was asked to from outside the lab.`;
+  if (code === 0) return `${id} exited by itself, or was shut down from outside the lab.`;
   return `${id} has failed: ${stderrTail || `exit code ${code}`}`;
 }

@@ -372,7 +372,7 @@ describe("a failure while it runs", () => {
     });
     const { closings } = await start({ before: answering("Quit") });
     await eventually(() => expect([app.exitCode, closings()]).toEqual([1, 1]));
-    expect(messages()).toEqual([expect.stringContaining("did not start its process")]);
+    expect(messages()).toEqual([expect.stringContaining("did not start the window's process")]);
   });
 
   it("a page that cannot be loaded can be tried again", async () => {

@@ -56,8 +56,8 @@ describe("--shard auto", () => {
     [{ LIGHTCONE_SHARD: "2/8" }, 4, "contradicts --shard auto/4"],
     [{ LIGHTCONE_SHARD: "2/8", JOB_COMPLETION_INDEX: "2" }, null, "JOB_COMPLETION_INDEX=2 means shard 3/8"],
     [{ LIGHTCONE_SHARD: "1/2", ...slurm([1, 2], 2) }, null, "SLURM_ARRAY_TASK_ID=2 means shard 2/2"],
-    [slurm([3], 3), null, "cannot be told from Slurm's task 3"],
-    [slurm([1, 4, 9], 1), null, "cannot be told from Slurm's 3 tasks from 1 to 9"],
+    [slurm([3], 3), null, "cannot be determined from Slurm's task 3"],
+    [slurm([1, 4, 9], 1), null, "cannot be determined from Slurm's 3 tasks from 1 to 9"],
     [slurm([0, 1, 2], 1), 8, "are the tasks 1-8, not Slurm's 3 tasks from 0 to 2"],
   ])("refuses %j with the count %s", (env, count, why) => expect(() => shardIn(env, count)).toThrow(why));
 

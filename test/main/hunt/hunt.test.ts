@@ -171,7 +171,7 @@ describe("a hunt", () => {
     const throwing = fileURLToPath(new URL("throwing-worker.ts", import.meta.url));
     const options = { folder, jobs: 1, workerEntry: throwing, text: sometimes.replace("0.01", "0") };
     await expect(begin(options)).rejects.toThrow(
-      /^A thread of the hunt died while it ran seeds? \d+.* \(it exited unexpectedly\): what was found is kept in .*--resume/,
+      /^A thread of the hunt died while it ran seeds? \d+.* \(it exited unexpectedly\)\. The results so far are kept in .*--resume/,
     );
     const { failures } = ledgerOf(folder);
     expect(failures.map(({ seed }) => seed)).toEqual([3, 6]);

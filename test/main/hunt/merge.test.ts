@@ -77,7 +77,7 @@ describe("merging ledgers", () => {
     const [first, second] = [3, 4].map((seed) => ({ first: seed, last: seed, runs: 1, reached: {} }));
     const shard = { ...ledger({}), batches: [{ ...first!, untested: 1 }, second!] };
     expect(untestedWarnings(mergeLedgers([shard, shard]))).toEqual([
-      "In 1 of 2 runs, no fault tested anything, so a bug that needs one could not show.",
+      "In 1 of 2 runs, no fault tested anything, so those runs could not reveal a bug that needs a fault.",
     ]);
     expect(untestedWarnings(mergeLedgers([ledger({}, [[3, 4]])]))).toEqual([]);
   });

@@ -38,7 +38,7 @@ it("a record of format 6 is read with its manual elections", () => {
 });
 
 it("a record of a later format is refused", () => {
-  expect(read(clusterFormatMax + 1, settings)).toMatch(/A newer Lightcone/);
+  expect(read(clusterFormatMax + 1, settings)).toMatch(/A newer version of Lightcone/);
 });
 
 const system = {

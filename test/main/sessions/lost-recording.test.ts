@@ -148,14 +148,14 @@ describe.skipIf(skipped(process.platform === "win32", "Windows keeps the names o
       expect(notices).toEqual([]);
     });
 
-    it("is said not to be recorded for as long as no other can be begun", async () => {
+    it("is said not to be recorded for as long as a new recording file cannot be created", async () => {
       const dir = join(temporaryDir(), "sessions");
       const { recorder, notices, emit, recorded } = record(dir);
       emit(10);
       renameSync(dir, `${dir}-moved`);
       writeFileSync(dir, "in its place");
       await eventually(() => expect(notices).toHaveLength(1));
-      expect(notices[0]).toMatch(/Nothing is being recorded, because no other can be begun/);
+      expect(notices[0]).toMatch(/Nothing is being recorded, because a new recording file cannot be created/);
       emit(10);
       expect(recorder.file.info()).toMatchObject({ recording: false, note: notices[0] });
       rmSync(dir);
@@ -202,7 +202,7 @@ describe("a session file on a full disk", () => {
     await eventually(() => expect(recorder.file.info().recording).toBe(true));
     emit(100);
     expect(recorded(), "what did not fit into memory is read from the trace").toEqual(upTo(4_200));
-    expect(notices.slice(1)).toEqual(["Recording goes on, and nothing is missing."]);
+    expect(notices.slice(1)).toEqual(["Recording has resumed, and nothing is missing."]);
   });
 
   it("is not begun there, and why is said", ({ skip }) => {

@@ -86,7 +86,7 @@ export function exploreCommand(version: string): Command {
     )
     .option(
       "--memory <size>",
-      `end before all its processes take this much, like 2G (default: ${100 * usualMemoryShare}% of what is free)`,
+      `stop before the search uses this much memory in total, like 2G (default: ${100 * usualMemoryShare}% of what is free)`,
       memorySize,
     )
     .option(

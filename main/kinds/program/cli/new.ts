@@ -46,7 +46,9 @@ function newProgram(name: string, wanted: string | undefined): void {
       `The language of ${name} is not clear: end the name with .js, .py or .go, or add --language javascript, python or go.`,
     );
   if (byEnding !== undefined && byEnding !== language)
-    throw badInput(`${name} is a name for ${byEnding}: change its ending, or --language.`);
+    throw badInput(
+      `${name} has the extension of a ${byEnding} file: change the extension, or change --language.`,
+    );
   const { endings, interpreter } = languages[language]!;
   const file = byEnding === undefined ? name + endings[0]! : name;
   const text = readText(installedPath("assets", "programs", `node${endings[0]!}`), { bytesMax: 2 ** 16 });
@@ -56,7 +58,7 @@ function newProgram(name: string, wanted: string | undefined): void {
   const built = path.replace(/\.go$/, isWindows ? ".exe" : "");
   const bin = interpreter !== undefined && isWindows ? `${interpreter} ${shellWord(path)}` : built;
   print(
-    `Wrote ${file}. It answers echo, and its comments say where to go on. Try it:`,
+    `Wrote ${file}. It answers echo, and its comments say what to add next. Try it:`,
     ...(interpreter === undefined ? [`  go build -o ${shellWord(built)} ${shellWord(file)}`] : []),
     `  lightcone maelstrom test -w echo --bin ${shellWord(bin)} --node-count 1 --time-limit 5`,
     `The manual is ${installedPath("docs", "maelstrom.md")}`,

@@ -101,7 +101,7 @@ function linesOf(path: string, { name, nodes, driver, included = [], warnings }:
   const own = Object.keys(nodes).filter((node) => !included.some((part) => part.nodes.includes(node)));
   return [
     `${path} is sound: ${name}, with ${plural(Object.keys(nodes).length, "node")}. Nothing was started.`,
-    "The ports and folders below are examples: a server listens on 1xxxx, and the lab holds 2xxxx.",
+    "The ports and folders below are examples: a server listens on 1xxxx, and the lab's proxy listens on 2xxxx.",
     ...own.flatMap(nodeLines),
     ...driverLines(driver),
     ...included.flatMap((part) => [

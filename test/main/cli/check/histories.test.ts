@@ -82,7 +82,7 @@ describe("histories that people have", () => {
   it("names the initial value that explains the answers, and takes it", async () => {
     const { notes } = await checkNamed("register-from-0.edn", "register");
     expect(notes).toEqual([
-      "Every response is explained if 0 was there before its first operation: then check it with --initial 0.",
+      "Every response is explained if 0 was the initial value. If it was, check the history with --initial 0.",
     ]);
     expect(await checkNamed("register-from-0.edn", "register", { initial: 0 })).toMatchObject({
       verdict: "valid",

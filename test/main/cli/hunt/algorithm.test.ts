@@ -43,7 +43,7 @@ describe("a hunt without a violation", () => {
     const shard = (index: number) =>
       lightcone(`hunt mutex.ts --seeds 12..13 --shard ${index}/2 --out all/${index}`);
     expect([shard(1), shard(2)]).toMatchObject([
-      { status: 2, stdout: expect.stringContaining("hunt merge decides") },
+      { status: 2, stdout: expect.stringContaining("hunt merge checks all shards") },
       { status: 0 },
     ]);
     expect(lightcone("hunt merge all")).toMatchObject({

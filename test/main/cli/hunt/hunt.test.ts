@@ -200,7 +200,7 @@ describe("lightcone hunt", () => {
     const { status, stderr } = spawnSync(process.execPath, args, options);
     expect(status).toBe(2);
     expect(stderr).toMatch(
-      /\nA thread of the hunt died while it ran seed 5 \(.*memory.*\): what was found is kept in hunt-heavy; go on with --resume/,
+      /\nA thread of the hunt died while it ran seed 5 \(.*memory.*\)\. The results so far are kept in hunt-heavy\. Continue with --resume/,
     );
     expect(stderr).not.toMatch(/\n\s+at /);
   });

@@ -50,8 +50,10 @@ it("says why a folder has no failure to shrink or to keep", () => {
     write("run/run.json", JSON.stringify({ ...facts, ...changes }));
     return lightcone("hunt run");
   };
-  expect(lightcone("keep run a.yaml")).toMatchObject(refusal("held, so it has no failure to keep"));
-  expect(hunted({})).toMatchObject(refusal("held, so it has no failure to shrink"));
+  expect(lightcone("keep run a.yaml")).toMatchObject(
+    refusal("met all expectations, so it has no failure to keep"),
+  );
+  expect(hunted({})).toMatchObject(refusal("met all expectations, so it has no failure to shrink"));
   expect(hunted({ verdict: "unknown" })).toMatchObject(refusal("was interrupted or could not be judged"));
   expect(hunted({ verdict: "violated" })).toMatchObject(refusal("scenario.yaml --seeds 1\n"));
   write("run/scenario.yaml", `${read("run/scenario.yaml")}\n# edited`);

@@ -173,7 +173,9 @@ describe.skipIf(skipped(process.platform === "win32", "the paths are those of PO
         make(join(dataDir, "running.json"));
         const { code, stderr } = await refusal(new LabCommand(dataDir));
         expect(code).toBe(1);
-        expect(stderr).toMatch(/cannot write .*running\.json, which is not its own: move it away/);
+        expect(stderr).toMatch(
+          /cannot write .*running\.json, because Lightcone did not create that file: move it away/,
+        );
         expect(readdirSync(dataDir)).toEqual(["running.json"]);
       },
     );

@@ -137,7 +137,7 @@ describe("lightcone simulate", () => {
       /odd\.yaml.*3/,
     );
     expect(refused(demonstration, "--seed", "1e400")).toMatch(/whole number/);
-    expect(refused(demonstration, "--compare", "nothing")).toMatch(/name a folder that a run has left/);
+    expect(refused(demonstration, "--compare", "nothing")).toMatch(/name the output folder of a run/);
     mkdirSync(join(dir, "mine"));
     writeFileSync(join(dir, "mine", "diary.txt"), "");
     expect(refused(demonstration, "--out", "mine")).toMatch(/something other than a run/);

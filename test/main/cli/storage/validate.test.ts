@@ -241,7 +241,7 @@ describe("what validate says of", () => {
 describe("what validate refuses to judge", () => {
   const refusals: [string, () => string, RegExp][] = [
     ["nothing", () => join(dir, "nowhere"), /There is nothing at/],
-    ["a directory of something else", () => dir, /holds nothing of a node/],
+    ["a directory of something else", () => dir, /contains no files of a node/],
     [
       "an empty directory",
       () => mkdirSync(join(dir, "empty"), { recursive: true }) ?? join(dir, "empty"),

@@ -285,7 +285,7 @@ describe("when the first node is killed", () => {
       undefined,
     ]);
     expect(await lab.refusal("partition.make", { kind: "halves" })).toBe(
-      `Network faults need every running node. ${sentence}`,
+      `Every running node must take part in a network fault. ${sentence}`,
     );
 
     const { session } = await lab.state();

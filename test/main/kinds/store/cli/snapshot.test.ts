@@ -161,7 +161,10 @@ describe("lightcone snapshot", () => {
       stderr: expect.stringMatching(/^The transaction log is damaged/),
     });
     expect(taken).toMatchObject({ status: 1, stderr: expect.stringMatching(/^There is a file .* already/) });
-    expect(foreign).toMatchObject({ status: 1, stderr: expect.stringMatching(/holds nothing of a node/) });
+    expect(foreign).toMatchObject({
+      status: 1,
+      stderr: expect.stringMatching(/contains no files of a node/),
+    });
     for (const { stderr } of [running, broken, taken, foreign]) expect(stderr).not.toMatch(/\n\s+at /);
     expect(hashes()).toEqual(before);
   });
