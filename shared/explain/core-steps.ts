@@ -105,7 +105,7 @@ export function listCoreFailure(eventLog: EventLog, failure: Failure): StepList 
   const rule =
     isMinimised || named.length === 0
       ? `These are ${isMinimised ? "all steps of the minimised" : "the steps of the"} run. The start of the cluster and messages without data are folded.`
-      : `These are the steps${keys.length > 0 ? ` that name ${describeTopic(topic)}` : ""} since the first that the verdict names.`;
+      : `These are the steps${keys.length > 0 ? ` that name ${describeTopic(topic)}` : ""} since the first step that the verdict names.`;
   return foldSteps(eventLog, rule, steps, { landmarks });
 }
 

@@ -117,7 +117,7 @@ const resetCall = (target: string, params: object): MenuCall => ({
 export const connectionFaults = {
   reset: row(
     someLinks.describe(
-      "Resets the TCP connections that carry bytes on a link. Without from or to, those from or to any node.",
+      "Resets the TCP connections that carry bytes on a link. If `from` or `to` is omitted, it matches any node.",
     ),
     {
       needs: ["system"],

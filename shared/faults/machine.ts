@@ -29,7 +29,7 @@ const failureSchema = z.strictObject({
 
 const diskSchema = z.strictObject({
   node: nodeId,
-  slow: duration.optional().describe("Each flush takes this long, until it is 0 again."),
+  slow: duration.optional().describe("Each flush takes this long, until `slow` is set to 0 again."),
   full: z
     .boolean()
     .optional()

@@ -37,7 +37,9 @@ export const ruleSchema = z.strictObject({
     .int()
     .min(1)
     .optional()
-    .describe("The first matching message that it acts on, from 1. Each sender counts its own."),
+    .describe(
+      "The number of the first matching message that the rule affects, starting at 1. Messages are counted per sender.",
+    ),
   times: z
     .number()
     .int()
@@ -153,7 +155,7 @@ export const networkFaults = {
     },
   ),
   link: row(
-    linkSchema.describe("Changes the settings of links. Without from or to, those from or to any node."),
+    linkSchema.describe("Changes the settings of links. If `from` or `to` is omitted, it matches any node."),
     {
       needs: [],
       family: "link",
@@ -281,7 +283,12 @@ function delayProblems({ do: what, by }: MessageRule, path: Path): Problem[] {
   if (what === "delay")
     return by === undefined ? [{ path, message: `a rule that delays needs "by": how long` }] : [];
   if (by === undefined) return [];
-  return [{ path: [...path, "by"], message: `"by" is for a rule that delays, and this one says ${what}` }];
+  return [
+    {
+      path: [...path, "by"],
+      message: `"by" is for a rule that delays, but the action of this rule is "${what}"`,
+    },
+  ];
 }
 
 function partitionProblems(

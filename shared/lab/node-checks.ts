@@ -59,7 +59,10 @@ export function checkRemove({ id }: LabNode, all: readonly LabNode[]): void {
 /** A node whose leave has failed stays in the cluster, because it may have the only copies of some keys. */
 export function notRemoved(error: unknown): never {
   if (!(error instanceof LabError && error.code === "node_failed")) throw error;
-  throw new LabError("node_failed", `${error.message} It was not removed: removing it again takes it out.`);
+  throw new LabError(
+    "node_failed",
+    `${error.message} The node was not removed: repeat the command to remove it.`,
+  );
 }
 
 export function checkWipe({ id, pid, status }: LabNode): void {

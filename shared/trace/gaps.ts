@@ -82,7 +82,7 @@ export function gapLabels({ cause, from, to }: Gap): readonly string[] {
 
 export function gapSentence({ node, cause, events, from, to }: Gap): string {
   if (to === null)
-    return `The lab has lost its connection to ${node}, and does not know what it does. It may still run.`;
+    return `The lab has lost its connection to ${node}, and cannot observe the node. The node may still be running.`;
   const why =
     cause === "overflow"
       ? `The lab could not keep up with the events of ${node}`

@@ -93,7 +93,7 @@ export function coneCaveat(eventLog: EventLog): string {
   const blindness = blindnessOf(eventLog);
   const limit =
     blindness === null
-      ? "What clients carry from node to node is not counted."
+      ? "Information that clients carry from node to node is not counted."
       : `A node may know more than that, because ${blindness}.`;
   return `The lab sees only bytes between nodes. A chain of them means “could have known”, not “knew”. ${limit}`;
 }

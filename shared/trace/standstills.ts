@@ -33,6 +33,6 @@ export function standstillWarnings(events: readonly RecordedEvent[]): string[] {
   const standstills = standstillsIn(events);
   if (standstills.length === 0) return [];
   return [
-    `${describeStandstills(standstills)}, as when the machine sleeps. The run made up for that time, but its latencies include it.`,
+    `${describeStandstills(standstills)}, as when the machine sleeps. The run made up for that time, but its latencies include the stall.`,
   ];
 }

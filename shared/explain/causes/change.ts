@@ -135,7 +135,9 @@ function aboutCrash(inquiry: Inquiry, change: Change, result: ChangedResult, nod
   const silence: Claim = { kind: "none", of: { node, type: "send" }, after: hit.id, before: last.id };
   if (survivor !== undefined) {
     const claim = inOrder(inquiry.sendOf(survivor)!, hit, survivor);
-    sentences.push(say(claiming(`What ${node} has sent still arrives.`, claim), hit, survivor));
+    sentences.push(
+      say(claiming(`Messages that ${node} has already sent still arrive.`, claim), hit, survivor),
+    );
   } else if (enough !== "")
     sentences.push(say(claiming(`${words} without ${node}${enough}.`, inOrder(hit, last)), hit, last));
   else if (!result.differs && inquiry.checker.refute(silence) === null)
@@ -200,6 +202,6 @@ function detourOf(
     return `${isLike ? "another " : ""}${nameOf(send)} from ${send.node} to ${step.node}`;
   });
   const claims = steps.map((step) => leadsTo(inquiry, step, events));
-  const words = `Unlike in the lesson, it follows from ${listed(names)}.`;
+  const words = `Unlike in the lesson, this result follows from ${listed(names)}.`;
   return [say(claiming(words, ...claims), ...steps)];
 }

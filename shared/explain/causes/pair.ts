@@ -96,7 +96,7 @@ function describeServers(
     const sentence =
       first.event.node === last.event.node
         ? `The lab saw ${one} first, and then ${other}.`
-        : `Delivered bytes lead from ${one} to ${other}. They need not be among the arrows that are drawn.`;
+        : `Delivered bytes lead from ${one} to ${other}. The diagram may not show these bytes as arrows.`;
     return { title: "One could have known of the other", sentence, caveat };
   }
   const times = [first.event.at, last.event.at];

@@ -115,7 +115,7 @@ function draftPath(
         : "The path with the fewest guesses";
   const way =
     hops.length === 0
-      ? `Both are in the lane of ${lanes[0]}, so it takes no message.`
+      ? `Both are in the lane of ${lanes[0]}, so the path needs no message.`
       : `${path} takes ${plural(hops.length, "message")}${dataOrder === null || links !== null ? "" : " with data"}: ${lanes.join(" → ")}.`;
   const [first, last] = [nounOf(eventLog, from), nounOf(eventLog, to)];
   const { seesInside } = readerOf(eventLog);

@@ -116,7 +116,7 @@ function explainCrash(inquiry: Inquiry, fault: RecordedEvent, exited: RecordedEv
   const { node = "a node", "power-cut": isPowerCut } = detailOf(fault, "disk");
   const sentences = obstacleSentences(inquiry, outageOf(inquiry.eventLog, node, exited, exited));
   const rule = isPowerCut
-    ? "What it had not flushed to its disk may be lost."
+    ? "Data that the node had not flushed to its disk may be lost."
     : "A node that cannot write to its disk must not acknowledge anything more.";
   return {
     question: `Why did ${node} crash?`,

@@ -153,7 +153,7 @@ function diskStage(restart: Restart, restored: readonly Sentence[]): DraftStage 
   return stage(
     isDamaged ? "Read a damaged disk" : "Read its disk",
     isDamaged,
-    isSilent ? ["It continues with what it had stored."] : words,
+    isSilent ? ["It continues with its stored data."] : words,
   );
 }
 
@@ -164,7 +164,8 @@ function describeReplay({ transactions = 0, snapshot }: NonNullable<Recovered["r
 }
 
 const remedies = {
-  rebuild: "Recovery mode rebuild: it holds its intact rows back until the other replicas have resynced it.",
+  rebuild:
+    "Recovery mode rebuild: it does not serve its intact rows until it has resynced from the other replicas.",
   truncate: "Recovery mode truncate: it kept only what was written before the damage.",
   salvage: "Recovery mode salvage: it kept everything that was intact.",
 };
@@ -177,10 +178,10 @@ function describeDamage({ replay, damage }: Recovered): string[] {
   const isOne = lost?.length === 1 && lost[0]!.first === lost[0]!.last;
   const { damagedSnapshots = 0, isDatabaseDamaged } = replay ?? {};
   return [
-    isDatabaseDamaged && "node.db was damaged, and was replaced by what could be read of it.",
+    isDatabaseDamaged && "node.db was damaged, and was replaced by a copy of its readable data.",
     damagedSnapshots > 0 && `It skipped ${counted(damagedSnapshots, "damaged snapshot")}.`,
     values !== undefined && `It found ${counted(values, "damaged value")}.`,
-    lost?.length === 0 && "The damage has cost no transaction.",
+    lost?.length === 0 && "No transaction was lost to the damage.",
     ranges.length > 0 && `${isOne ? "Transaction" : "Transactions"} ${listed(ranges)} could not be read.`,
     mode !== undefined && lost?.length !== 0 && remedies[mode],
     discarded > 0 && `It discarded ${counted(discarded, "intact transaction")} after the damage.`,
@@ -191,7 +192,7 @@ const clockStores: Readonly<Record<string, string>> = { sqlite: "SQLite", file: 
 const repairs = {
   damaged: "The stored clock was damaged, so it took the newest clock that it could find, and skipped ahead.",
   outdated: "The stored clock was older than its other files, so it took the newer one.",
-  moved: "It took its clock over from the clock store that it had before.",
+  moved: "It loaded its clock from its previous clock store.",
 };
 const untilRaised = "until a message with a higher entry arrives";
 

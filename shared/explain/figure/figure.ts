@@ -66,13 +66,13 @@ export function proofFigure(checker: string, example: CounterExample | undefined
     objections: [
       ...objections,
       ...failures.map(describeFailure),
-      ...(isAmbiguous ? ["These operations do not show which of the marked ones is wrong."] : []),
+      ...(isAmbiguous ? ["These operations do not show which marked operation is wrong."] : []),
     ],
     notes: [
       ...notes,
       ...(example.isAbridged ? ["The whole proof has more operations than are drawn."] : []),
       ...(example.isCutShort
-        ? ["The search for a smaller proof was cut short. This is the best that it found."]
+        ? ["The search for a smaller proof was cut short. The figure shows the smallest proof found."]
         : []),
     ],
   };

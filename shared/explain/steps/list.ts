@@ -178,8 +178,8 @@ function describeWhole({ topic }: Focus, folded: readonly TracedOperation[]): st
     "These are all steps of this small run. Only start-up, repeats, and idle or long logs are folded.";
   if (folded.length === 0) return rule;
   return folded.every(({ operation }) => operation.isFinal)
-    ? `${rule} So are the final reads of other keys.`
-    : `${rule} So are the operations on other keys that overlap no operation on ${describeTopic(topic)}.`;
+    ? `${rule} The final reads of other keys are also folded.`
+    : `${rule} Operations on other keys are also folded if they overlap no operation on ${describeTopic(topic)}.`;
 }
 
 /** All steps of a run, with those of some operations `folded`. */

@@ -81,7 +81,7 @@ function fitted(shape: Shape, { measure }: Typesetter): Shape {
 function lackingNotes({ lacking }: Typesetter): string[] {
   if (lacking.size === 0) return [];
   return [
-    `No font on this machine has ${quotedList([...lacking])}, so boxes stand for them: install a font that has them, or export as SVG.`,
+    `No font on this machine has ${quotedList([...lacking])}, so these characters are drawn as boxes: install a font that has them, or export as SVG.`,
   ];
 }
 

@@ -52,7 +52,7 @@ export function leftOutSentences(
   return [
     ...(conditions.length === 0 ? [] : [`Only a part of the recording is shown: ${conditions.join(", ")}.`]),
     ...(kinds.length === 0 ? [] : [`Left out: ${kinds.join(", ")}.`]),
-    ...(seesInside ? [] : ["Roles are samples of what each node believes.", coneCaveat(eventLog)]),
+    ...(seesInside ? [] : ["Roles are sampled from each node's own reports.", coneCaveat(eventLog)]),
   ];
 }
 

@@ -42,7 +42,8 @@ export function verdictOf(
   if (orphan === undefined)
     return {
       isConsistent: true,
-      sentence: "the cut is consistent. Each message that is received before it is also sent before it.",
+      sentence:
+        "the cut is consistent. Each message that is received before the cut is also sent before the cut.",
       proof: [],
     };
   const sentence = `the cut is inconsistent. ${orphan.lane.name} receives ${orphan.text || "a message"}${atEvent(orphan)} before the cut, but ${orphan.send.lane.name} sends it${atEvent(orphan.send)} after the cut.`;

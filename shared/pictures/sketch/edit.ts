@@ -27,7 +27,7 @@ export function withEvent(text: string, spot: Spot): Edit {
 
 /** Adds a message. If `to` lies left of `from`, it arrives at once. */
 export function withMessage(text: string, from: Spot, to: Spot, isLost = false): Edit {
-  if (from.lane === to.lane) return { refusal: "A message leads to another lane." };
+  if (from.lane === to.lane) return { refusal: "A message must end in another lane." };
   const { sketch } = parseSketch(text);
   const name = freeName(takenNames(sketch), "", "m");
   const message = `${wordOf(sketch, from)} ${isLost ? "-x" : "->"} ${wordOf(sketch, to)}: ${name}`;
@@ -42,7 +42,7 @@ export function withMessage(text: string, from: Spot, to: Spot, isLost = false):
   const opened = withLineOpened(text, sketch, sent);
   return opened === null
     ? {
-        refusal: `It cannot overtake the message in line ${sent}. Give that one a line and a name of its own.`,
+        refusal: `The new message cannot overtake the message in line ${sent}. Give that message a line and a name of its own.`,
       }
     : withMessage(opened, from, to);
 }

@@ -39,7 +39,7 @@ function onlyOne(name: Setting, read: readonly Numbered[], problems: Problems): 
   for (const { line } of others)
     problems.add(
       line,
-      `A sketch can have one "${name}:", and it is in line ${first!.line}. Delete one of the two.`,
+      `A sketch can have only one "${name}:", and the first is in line ${first!.line}. Delete one of the two.`,
     );
   return first;
 }

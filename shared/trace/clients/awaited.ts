@@ -40,7 +40,7 @@ export function awaitedBy(eventLog: EventLog, began: RecordedEvent, until: TimeM
   return waiting.length === 0
     ? {
         label: `${need.label}; time must pass`,
-        sentences: `${need.sentence} No waiting message helps it, so time must pass.`,
+        sentences: `${need.sentence} No waiting message advances the request, so time must pass.`,
         waiting,
       }
     : {

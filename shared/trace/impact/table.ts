@@ -145,7 +145,9 @@ function headlineOf(impact: FaultImpact): string {
 export const caveats = {
   client: [],
   part: ["This page has only a part of the requests. session.lightcone has them all."],
-  node: ["Requests from outside the lab count as the nodes saw them: they may be late or missing."],
+  node: [
+    "Requests from outside the lab are counted from the nodes' reports, so they may be late or missing.",
+  ],
   old: ["This older recording has the nodes' view. It may lack requests to a node that was down or paused."],
 } as const;
 

@@ -47,7 +47,7 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
         ? `The lab started a load of ${plural(detail.opsPerSecond ?? 0, "request")} a second${detail.to === "all" ? ", also to paused and dead nodes" : ""}.`
         : "The lab stopped the load.";
     case "load-skipped":
-      return `The load skipped ${plural(detail.count ?? 0, "request")}, because too many were open.`;
+      return `The load skipped ${plural(detail.count ?? 0, "request")}, because too many were in flight.`;
     case "settings":
       return settingsSentence(detail);
     case "compare":
@@ -82,7 +82,7 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
     case "hand-choice":
       return choiceSentence(detail);
     case "waiting":
-      return `The message “${shownMessageWord(detail.message, detail.words ?? "?")}” from ${detail.from ?? "a node"} to ${detail.to ?? "a node"} waits to be chosen.`;
+      return `The message “${shownMessageWord(detail.message, detail.words ?? "?")}” from ${detail.from ?? "a node"} to ${detail.to ?? "a node"} waits for delivery by hand.`;
     case "waiting-ended":
       return "A message no longer waits.";
     case "closing":

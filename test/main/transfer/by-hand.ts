@@ -74,7 +74,7 @@ export const faultsOfEveryKind: ByHand = {
     );
     // A node leaves only when all in reach have confirmed it, and node-2 is in reach through the others.
     await expect(lab.call("node.remove", { node: "node-4" })).rejects.toThrow(
-      /node-4 has not left the cluster: .*node-2.*removing it again takes it out/,
+      /node-4 has not left the cluster: .*node-2.*repeat the command to remove it/,
     );
     await lab.call("node.remove", { node: "node-4" });
     await lab.untilAlive(nodes(1, 2, 3, 5, 6));

@@ -46,7 +46,7 @@ it.each<[number, string, Reason["kind"], RegExp]>([
   [11, delay("REPLICATE", "B", "C", 100), "why", /late message/],
   [50, delay("ACCEPT", "A", "B", 100), "why", /before the late.*A and C are enough/],
   [35, delay("PREPARE", "Coordinator", "B", 100), "why", /only once the late message/],
-  [2, crash("A", 44.318), "why", /What A has sent still arrives/],
+  [2, crash("A", 44.318), "why", /Messages that A has already sent still arrive/],
   [36, crash("A", 164.293), "why", /before A crashes/],
   [34, crash("A", 437.044), "why", /^(?!.*“response” from C)/],
   [8, crash("A", 30.339), "why", /A is still down/],

@@ -48,7 +48,7 @@ export function* fixedSteps(
   if (requestsOfSteps(steps) === 0 && steps.every(({ when }) => when === undefined))
     return { steps, operations: [] };
   warn(
-    "Steps do not wait for responses or conditions. They keep the times of one simulated run of the original.",
+    "Steps do not wait for responses or conditions. Each step starts at the time that it had in one simulated run of the original.",
   );
   const simulation = yield* played(scenario, seed);
   const { verdict, record } = simulation.result();

@@ -146,9 +146,9 @@ const leftOutOf = (scenario: Scenario, actions: readonly Action[]): string[] =>
     actions.some(({ name, value }) => name === "pace" && value !== "real") &&
       "Slow motion is left out: messages and timeouts run at real speed.",
     actions.some(({ name }) => name === "transfer" || name === "voters") &&
-      'Orders to Raft, such as "transfer", are counted as further requests.',
+      'Raft commands, such as "transfer", are counted as further requests.',
     scenario.expect.length > 0 && "The scenario's expectations are not checked.",
-    takesRarePaths(scenario) && "Rare paths are off, because on them any request may time out.",
+    takesRarePaths(scenario) && "Rare paths are off, because they can make any request time out.",
     scenario.whatIf !== undefined &&
       'The faults under "whatIf" are left out, because they belong to one run.',
   ].filter((each) => each !== false);

@@ -57,12 +57,12 @@ export function independent(operations: readonly Operation[], warn: Warn): Opera
       } else if (source !== undefined && at - source.at <= followsMs) {
         client = source.client;
         warn(
-          "A write that directly follows its read waits for it, so it may begin later under some settings.",
+          "A write that directly follows its read waits for that read, so the write may begin later under some settings.",
         );
       }
       const hasContext = needs !== undefined && options.if === undefined;
       if (hasContext)
-        warn("If a request fails, a write that would use its context is sent with an empty one.");
+        warn("If a request fails, a write that would use its context is sent with an empty context.");
       else if (needs !== undefined || action.name === "append")
         warn("A compare-and-set or an append is left out when its read fails.");
       const isNeeded = as !== undefined && needed.has(as);

@@ -65,11 +65,11 @@ function localSentence(event: RecordedEvent, eventLog: EventLog): string | null 
     case "cleaned-up":
       return `${node} cleaned up ${keysOf(detail)}: it is not an owner, and all owners have confirmed their replicas.`;
     case "new-actor":
-      return `${node} writes as ${detail.name ?? "a new actor"} where it may have cleaned up its own earlier writes.`;
+      return `${node} writes as ${detail.name ?? "a new actor"} for keys where a cleanup may have removed its own earlier writes.`;
     case "pruned":
       return `${node} pruned ${(detail.nodes ?? []).join(", ")} from its clocks: they left permanently.`;
     case "may-be-lost":
-      return `The ring goes on without ${(detail.nodes ?? []).join(" and ")}: writes that only they had are lost.`;
+      return `The ring continues without ${(detail.nodes ?? []).join(" and ")}: writes that no other node stored are lost.`;
     case "start-decision":
       return describeStart(detail, node);
     case "old-data":

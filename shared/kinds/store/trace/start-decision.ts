@@ -13,13 +13,14 @@ const causes: Readonly<Record<string, string>> = {
 };
 
 const outcomes: Readonly<Record<string, string>> = {
-  "held back": " It holds its old keys back until it knows whether it has missed a purge of deleted keys.",
+  "held back":
+    " It does not serve its old keys until it knows whether it has missed a purge of deleted keys.",
   kept: " It has kept its old keys.",
   "set aside": " It had missed a purge, and has set aside the keys that may have been deleted.",
 };
 
 const assumedPurge =
-  " Its peers run 0.8.0 or earlier and cannot report purges, so it assumes that it has missed one. Writes that only it had are in set-aside/.";
+  " Its peers run 0.8.0 or earlier and cannot report purges, so it assumes that it has missed a purge. Writes that only this node had are in set-aside/.";
 const withoutReplica =
   " Some of its keys had no other replica to resync from, so it serves its own intact rows: recent writes or deletes may be missing.";
 

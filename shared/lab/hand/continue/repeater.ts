@@ -33,7 +33,10 @@ const differencesMax = 3;
 const needingMessages: ReadonlySet<string> = new Set(["stop", "remove", "transfer", "voters"]);
 
 const refusal = (sentences: string): LabError =>
-  new LabError("refused", `${sentences} Nothing was changed. If a random timer decided, try again.`);
+  new LabError(
+    "refused",
+    `${sentences} Nothing was changed. If a random timer caused the difference, try again.`,
+  );
 
 export class Repeater {
   /** In the order of `requests`. */
@@ -139,7 +142,10 @@ export class Repeater {
   #send({ node, sent, as, contextOf, caller, continuesSession }: RepeatedCall): Promise<unknown> {
     const context = contextOf === undefined ? sent.context : this.#contexts.get(contextOf);
     if (contextOf !== undefined && context === undefined)
-      throw new LabError("wrong_state", `It needs the context of "${contextOf}", which has not succeeded.`);
+      throw new LabError(
+        "wrong_state",
+        `The step needs the context of the request "${contextOf}", which has not succeeded.`,
+      );
     const session = continuesSession ? this.#sessions.get(caller!) : undefined;
     const answer = sendRequest(this.#cluster, node, { ...sent, ...withoutAbsent({ context, session }) });
     const { client, op, key, value } = sent;

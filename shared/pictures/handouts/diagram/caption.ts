@@ -41,7 +41,9 @@ export function faultSentences(
 export function guessSentences(strips: readonly DrawnStrip[]): string[] {
   const { length } = strips.flatMap(({ story }) => story.marks.filter(({ guess }) => guess !== undefined));
   const steps = length === 1 ? "One step follows" : `${length} steps follow`;
-  return length === 0 ? [] : [`${steps} the step before in the lane only by a guess of the import.`];
+  return length === 0
+    ? []
+    : [`${steps} the previous step in the lane only because the import guessed their order.`];
 }
 
 export function missingSentences(strips: readonly DrawnStrip[]): string[] {

@@ -100,7 +100,10 @@ export function diagramOf(source: DiagramSource, wish: DiagramWish, measure: Mea
     );
   const diagram = storyDiagramOf(source, wish, measure);
   return isSketched(eventLog)
-    ? withNote(diagram, "A part of a sketch has no clocks and no cut: export the whole sketch for them.")
+    ? withNote(
+        diagram,
+        "A part of a sketch has no clocks and no cut: export the whole sketch to include them.",
+      )
     : diagram;
 }
 

@@ -243,6 +243,10 @@ function writeSteps(column: Column, episodes: Episodes, { steps }: Account, step
   column.write("heading", "Step by step");
   if (steps.length <= stepsMax + 1) return write(steps);
   write(steps.slice(0, stepsMax / 3));
-  column.write("quiet", `Not listed: ${counted(steps.length - stepsMax, "step")}. The web page has all.`, "");
+  column.write(
+    "quiet",
+    `Not listed: ${counted(steps.length - stepsMax, "step")}. The web page lists all steps.`,
+    "",
+  );
   write(steps.slice(stepsMax / 3 - stepsMax));
 }

@@ -220,7 +220,7 @@ export function fittingDiagram(
     const notice = new Column(width, measure);
     notice.write(
       "quiet",
-      "The window has not loaded this part of the recording. The export has its diagram and its cause.",
+      "The window has not loaded this part of the recording. The export will include this episode's diagram and cause.",
     );
     return notice;
   }

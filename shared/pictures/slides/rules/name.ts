@@ -34,7 +34,7 @@ export const nameKeepsAnswer: Rule = ({ scenario }) => {
     const advice =
       field === "name"
         ? 'name the topic, and keep the old name under "aliases"'
-        : "tell only what is done, and not what comes of it";
+        : "describe only the actions, and not their result";
     return {
       slide: 0,
       path: [field],

@@ -20,7 +20,7 @@ export const nodesAreDrawn = onEachSlide((slide) => {
     ...named.map((node) => `the words name ${node}, which is not drawn: add it to "lanes"`),
     ...(whole === undefined
       ? []
-      : [`nobody can count the "${whole}" without ${listed(absent)}: draw all nodes`]),
+      : [`readers cannot count the "${whole}" without ${listed(absent)}: draw all nodes`]),
     ...panels.flatMap(unseenVoters),
   ];
 });

@@ -103,7 +103,7 @@ describe("a question", () => {
     ["Does m2 at P → m2 at Q hold?", "No: send(m2) happened before receive(m2), by way of m2."],
     [
       "Is the cut consistent?\ncut: send m1, m1 received",
-      "Yes: the cut is consistent. Each message that is received before it is also sent before it.",
+      "Yes: the cut is consistent. Each message that is received before the cut is also sent before the cut.",
     ],
     [
       "Is this a consistent cut?\ncut: a, receive m1",

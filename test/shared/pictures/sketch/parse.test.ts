@@ -172,7 +172,7 @@ describe("a mistake", () => {
     ["title Clocks", '1 error: A colon is missing after "title".'],
     ["titel: Clocks", '1 warning: "titel" gets a lane of its own. Did you mean "title:"?'],
     ["clocks: matrix", '1 error: Clocks can be "none", "lamport" or "vector".'],
-    ["title: a\ntitle: b", '2 error: A sketch can have one "title:", and it is in line 1.'],
+    ["title: a\ntitle: b", '2 error: A sketch can have only one "title:", and the first is in line 1.'],
     ["P: a\np: b", '2 warning: "p" gets a lane of its own. Did you mean "P"?'],
     ["Bob->Carol hi", '1 warning: "Carol hi" gets a lane of its own. Did you mean "Carol: hi"?'],
     [

@@ -98,7 +98,7 @@ it("shows a failed leave, and removes the node only when it is asked again", asy
   await lab.call("partition.make", { kind: "isolate", node: "node-3" });
   await lab.pass(5_000);
   await expect(lab.call("node.remove", { node: "node-3" })).rejects.toThrow(
-    /has not left.*It was not removed/,
+    /has not left.*The node was not removed/,
   );
   expect(lab.state().nodes[2]).toMatchObject({
     status: "failed",

@@ -62,5 +62,5 @@ function describeDiff({ pair, keys, differing, unknown, isCounted }: PairDiff, k
     isCounted && unknown === 0
       ? `${withCommas(differing.length)} of ${counted(keys.length, "key")} that they share`
       : `at least ${counted(differing.length, "key")}; not all their keys are known`;
-  return `Just before the repair, ${pair.join(" and ")} differed in ${count}. Their Merkle trees are opened down to ${truncated(key, 40)}.`;
+  return `Just before the repair, ${pair.join(" and ")} differed in ${count}. Their Merkle trees are expanded down to ${truncated(key, 40)}.`;
 }

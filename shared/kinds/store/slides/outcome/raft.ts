@@ -252,7 +252,7 @@ function appliedCopies(runs: Runs, key: Key): Topic[] {
     const value = version?.value == null ? [] : [writtenBy(run, version.request)[0] ?? version.value];
     return { value, events: [last?.event] };
   });
-  const caveat = "A node holds what it has applied. Its log may have more, also committed entries.";
+  const caveat = "Only applied entries count. A node's log may have more entries, even committed ones.";
   return topics.map((held) => ({ ...held, caveat }));
 }
 

@@ -38,7 +38,7 @@ export function avoidanceOf(
   };
   if (belief.name === "start") {
     const unmet = say(
-      claiming(`${node} started, and had not heard of ${avoided} when it needed it.`, unchanged),
+      claiming(`${node} started, and had not heard of ${avoided} when it needed that node.`, unchanged),
       belief,
     );
     const aftermath = {

@@ -29,7 +29,7 @@ interface Scene {
 }
 
 const hybridClockNote =
-  "The number after “+” is the logical counter of a hybrid clock. It orders a write after those that its node has seen, when the wall clock does not.";
+  "The number after “+” is the logical counter of a hybrid clock. The counter orders a write after the writes that its node has seen, when the wall clock does not.";
 
 function comparisonOf(
   { writes, event }: Scene,

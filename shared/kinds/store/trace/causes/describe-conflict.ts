@@ -117,7 +117,7 @@ export function describeAmnesia(
       (act) => detailOf(act, "wipe").node === second.node && first.at < act.at && act.at < second.at,
     );
   if (!first || !second || !wipe) return null;
-  const words = `The disk of ${second.node} was wiped between the writes. It then took ${describeBeside(second, first)} without replacing ${describeBeside(first, second)}.`;
+  const words = `The disk of ${second.node} was wiped between the writes. The node then accepted ${describeBeside(second, first)} without replacing ${describeBeside(first, second)}.`;
   return { sentence: claiming(words, inOrder({ id: first.stored }, wipe, { id: second.stored })), wipe };
 }
 

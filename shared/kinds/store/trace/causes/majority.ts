@@ -57,7 +57,7 @@ export function strongObstaclesOf(inquiry: Inquiry, flow: StrongFlow, reply: Rec
     (each) => each.at === reply.at && detailOf(each, "raft-log").reason === "snapshot",
   );
   if (snapshot !== undefined) {
-    const words = `${node} caught up by a snapshot, which does not say whether it contains the write.`;
+    const words = `${node} caught up by a snapshot, and cannot determine whether the snapshot contains the write.`;
     const told = say(
       claiming(words, is(snapshot, { node, has: { group, reason: "snapshot" } }), inOrder(began, snapshot)),
       snapshot,

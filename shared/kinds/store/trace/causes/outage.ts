@@ -132,11 +132,11 @@ function describeUndeclared(
     ? "No peer has declared it dead so far."
     : `No peer has suspected ${node} so far.`;
   const rule = isSuspected
-    ? "A peer does that when its suspicion times out"
+    ? "A peer declares a node dead when its suspicion times out"
     : "A peer finds out only when a probe gets no response";
   return [
     reporting(state, end),
-    remark(`${rule}${isByHand ? ", and by hand, time must pass for that" : ""}.`),
+    remark(`${rule}${isByHand ? ". During delivery by hand, time must pass first" : ""}.`),
   ];
 }
 
@@ -146,7 +146,7 @@ function describeNoBeliefs(eventLog: EventLog): string {
     return "What its peers believed at its start is in events that are not loaded.";
   return isJoined(eventLog)
     ? "The recording does not show what its peers believed at its start."
-    : "At its start, no running peer knew it.";
+    : "When the node started, no running peer knew of it.";
 }
 
 export function rejoinStage(

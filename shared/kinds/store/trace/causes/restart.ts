@@ -197,7 +197,7 @@ function describeDelivery(
     "later write": isAll
       ? `${later} replaced ${what}.`
       : `${later} to ${what} replaced the ${versions} that it had missed.`,
-    "own rows": `It took ${what} back from the rows that it had held back.`,
+    "own rows": `It restored ${what} from its own intact rows.`,
     other: `A peer sent ${what} on another occasion, such as a purge of tombstones.`,
   }[same[0]!.by];
 }

@@ -176,7 +176,7 @@ function forwardFailed(
   );
   if (last?.type !== "send" || last.name !== "FORWARD") return null;
   const action = `fails the ${nounOf(reply)}`;
-  const reason = `it has forwarded it to ${last.peer}, whose response has not come in time`;
+  const reason = `it has forwarded the request to ${last.peer}, whose response has not come in time`;
   const signature = JSON.stringify(["forward-failed", node, askedFor(eventLog, reply), last.peer]);
   return { kind: "forward-failed", event: reply, action, reason, signature, ends: "request" };
 }

@@ -155,7 +155,7 @@ function lastWriteWon(merge: Case, step: readonly RecordedEvent[]): Verdict {
 /** The versions of a counter, a set and the like are parts of one value. */
 function partMerged({ key, got, source, isIgnored, writes }: Case): Verdict {
   if (isIgnored) {
-    const reason = "it has seen all writes in it";
+    const reason = "it has seen all writes in that version";
     return { kind: "version-known", action: `ignores a version of ${key}${source}`, reason };
   }
   const what = got.length > 1 ? `${got.length} writes` : "a write";

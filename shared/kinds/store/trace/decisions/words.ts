@@ -34,7 +34,7 @@ export function aboutTicks(stamps: readonly (Stamp | undefined)[]): string {
   const { tick } = stamps.find((stamp) => stamp !== undefined && stamp.tick > 0) ?? {};
   return tick === undefined
     ? ""
-    : `. With +${tick}, a hybrid clock puts a write after those that its node has seen`;
+    : `. With +${tick}, a hybrid clock orders a write after the writes that its node has seen`;
 }
 
 export const hasOrHave = ({ length }: readonly unknown[]): string => (length === 1 ? "has" : "have");

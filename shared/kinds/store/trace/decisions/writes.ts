@@ -37,9 +37,9 @@ function reasonOfHint(hint: RecordedEvent, target: string, step: readonly Record
     if (isAsked) return `${received.peer} cannot reach ${target}`;
     return `it cannot reach ${target}`;
   }
-  if (received?.name === "HINTS") return `${received.peer}, which kept it so far, is leaving`;
+  if (received?.name === "HINTS") return `${received.peer}, which stored the hint until now, is leaving`;
   const released = step
     .map((event) => detailOf(event, "hints-dropped"))
     .find(({ reason, keys }) => reason === "left" && keys?.includes(hint.key!));
-  return released === undefined ? null : `${released.target}, for which it was kept, has left`;
+  return released === undefined ? null : `${released.target}, for which the hint was stored, has left`;
 }

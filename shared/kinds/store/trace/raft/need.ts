@@ -95,7 +95,7 @@ const newsNeed = (began: RecordedEvent, { node }: RecordedEvent): Words =>
   began.op === "get"
     ? {
         label: "waits for the read index",
-        sentence: `${node} has confirmed the read. ${began.node} needs that response, and the log up to its index.`,
+        sentence: `${node} has confirmed the read. ${began.node} needs that response, and the log up to the read index.`,
       }
     : {
         label: "waits to hear of the commit",
@@ -108,7 +108,7 @@ function readNeed({ began, steps }: StrongFlow, { node }: RaftMember, now: TimeM
   if (node !== began.node && !hasArrived) return null;
   return {
     label: "waits for a round of heartbeats",
-    sentence: `A majority must confirm that ${node} still leads, in a round of heartbeats. Those travel while time passes, behind the waiting messages of their link.`,
+    sentence: `A majority must confirm that ${node} still leads, in a round of heartbeats. Heartbeats are delivered only while time passes, and after the waiting messages on their link.`,
   };
 }
 

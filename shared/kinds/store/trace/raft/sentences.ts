@@ -45,13 +45,13 @@ function localSentence(event: RecordedEvent): string | null {
     case "raft-apply":
       return `${node} applied entry ${indexIn(event)}, which changed ${listed(detail.keys ?? [])}.`;
     case "raft-amnesia":
-      return `${node} may have forgotten a vote or an entry, so it goes on as a new member: ${(detail.why ?? "?").replace(/\.$/, "")}.`;
+      return `${node} may have forgotten a vote or an entry, so it continues as a new member: ${(detail.why ?? "?").replace(/\.$/, "")}.`;
     case "raft-violation":
-      return `${node} found ${detail.invariant ?? "?"} broken, and stopped its part of the group. ${detail.why ?? "?"}`;
+      return `${node} found ${detail.invariant ?? "?"} broken, and stopped taking part in the Raft group. ${detail.why ?? "?"}`;
     case "raft-recovery":
-      return `${node} follows an operator's recovery, and goes on in generation ${numberIn(event, "generation")} of the Raft groups.`;
+      return `${node} follows an operator's recovery, and continues in generation ${numberIn(event, "generation")} of the Raft groups.`;
     case "raft-rival":
-      return `${node} met ${detail.node ?? "?"}, whose Raft groups were formed separately from its own.`;
+      return `${node} heard from ${detail.node ?? "?"}, whose Raft groups were formed separately from its own.`;
     case "raft-request":
       return `A client sent ${node} a strong request: ${detail.text ?? "?"}.`;
     case "raft-reply":
@@ -86,7 +86,7 @@ function meaning(event: RecordedEvent): string | null {
   const committed = `The log is committed up to entry ${indexIn(event, "commit")}.`;
   switch (name) {
     case "RAFT_HELLO":
-      return "It tells which Raft groups the sender knows.";
+      return "It lists the Raft groups that the sender knows.";
     case "PRE_VOTE":
       return `It asks whether the sender would get a vote in term ${of("term") + 1}. ${end}`;
     case "PRE_VOTE_REPLY":

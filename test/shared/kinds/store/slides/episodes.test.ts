@@ -79,7 +79,7 @@ describe("the page and the slide", () => {
         new RegExp(`C lost its replica of ${size} keys.* got back ${size} keys by key transfer`),
       );
       expect(text).not.toContain("so not opened");
-      expect(text).toContain(`opened down to ${story.key}.`);
+      expect(text).toContain(`expanded down to ${story.key}.`);
     }
     expect(story.arrows.some(({ to }) => to.node === node)).toBe(true);
   });

@@ -104,7 +104,7 @@ describe("nodes", () => {
   it.each([
     ["A has the value.", ["the words name A, which is not drawn"]],
     ["A client gets nothing.", []],
-    ["It is no majority.", ['nobody can count the "majority" without A and B']],
+    ["It is no majority.", ['readers cannot count the "majority" without A and B']],
   ])("with only C drawn: %s", (answer, faults) => {
     expect(faultsWith({ ...withLanes("C"), answer })).toEqual(faults);
   });

@@ -66,7 +66,7 @@ function campaignReason({ cause, was, granted }: Decided<"campaign">): string {
     case "handover":
       return "the leader transfers its leadership to it";
     case "founded":
-      return "the group is new, and it is the first in turn";
+      return "the group is new, and this node is the first to start an election";
     case "ordered":
       return "it was told to";
     case "timeout":

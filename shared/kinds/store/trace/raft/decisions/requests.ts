@@ -29,7 +29,7 @@ export const proposedAgainWording = (
   action: nodeOf(leader) === node ? "appends a write again" : `sends a write to ${nodeOf(leader)} again`,
   reason:
     cause === "unanswered"
-      ? "it has not heard of its commit in time"
+      ? "it has not learned in time that the write is committed"
       : "an entry of a later term is committed, and the write is not",
 });
 
@@ -44,7 +44,7 @@ function failureReason({ cause, isRead, leader, holders }: Decided<"request-fail
     case "compare":
       return "the key does not have the value or version that the client expects";
     case "snapshot":
-      return "it has caught up by a snapshot, which does not say whether the write is in it";
+      return "it has caught up by a snapshot, and cannot determine whether the snapshot contains the write";
     case "left":
       return "it has left the Raft group";
     case "timeout":
@@ -52,7 +52,9 @@ function failureReason({ cause, isRead, leader, holders }: Decided<"request-fail
         return `the request has timed out, and its entry is acknowledged only by ${listedNodes(holders)}`;
       if (nodeIn(leader) !== node)
         return `no confirmation has come from the leader ${nodeIn(leader)} in time`;
-      return isRead ? "it could not confirm in time that it still leads" : "it could not commit it in time";
+      return isRead
+        ? "it could not confirm in time that it still leads"
+        : "it could not commit the write in time";
   }
 }
 

@@ -85,7 +85,7 @@ it("explains the counter of a hybrid timestamp", async () => {
   const { replicas, sentences } = await shownBy(by);
   expect(replicas[2]).toMatch(/^2 @ [\d:.]+\+1$/);
   expect(sentences.at(-1)).toBe(
-    "node-3 replaces “1” with “2”: “2” has the later timestamp. With +1, a hybrid clock puts a write after those that its node has seen.",
+    "node-3 replaces “1” with “2”: “2” has the later timestamp. With +1, a hybrid clock orders a write after the writes that its node has seen.",
   );
 });
 
