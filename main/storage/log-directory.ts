@@ -145,7 +145,7 @@ function moveLog(options: LogPlaceOptions, from: string, to: string): string[] {
   const wasMovedByHand = ours.length === 0 && theirs.length > 0 && hasLogInFiles(dataDir);
   if (!wasMovedByHand && !theirs.every(isSame))
     throw refusal(
-      `${to} holds another log of ${node} than the one that ${dataDir} has. Start with the --data-dir that belongs to that log, or choose an empty --log-dir. Nothing was changed.`,
+      `${to} holds a log of ${node} that does not belong to ${dataDir}. Start with the --data-dir that belongs to that log, or choose an empty --log-dir. Nothing was changed.`,
     );
   for (const name of ours.filter((each) => !theirs.includes(each)))
     replaceWhole(disk, join(to, name), readWhole(disk, join(from, name)));

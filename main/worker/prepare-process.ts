@@ -39,7 +39,7 @@ export function prepareProcess(args: readonly string[]): void {
   process.on("uncaughtException", (error: unknown) => endWith(describeCrash(error)));
   // A node ends by `process.exit`. Its event loop runs empty only if its start waits for a promise that nothing settles.
   process.prependListener("beforeExit", () =>
-    endWith("The node failed: its start waits for something that can no longer happen."),
+    endWith("The node failed: its startup is waiting for something that can no longer happen."),
   );
   process.on("SIGHUP", () => {
     if (reportWatchedFiles() > 0) return;

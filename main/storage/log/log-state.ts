@@ -96,6 +96,6 @@ export function sameVersions(a: SchemaVersions | null, b: SchemaVersions | null)
 export function compacted(after: Position, first: Position): LogError {
   return new LogError(
     "compacted",
-    `The log begins at transaction ${first}, and those after ${after} were asked for; take a newer snapshot first.`,
+    `The log begins at transaction ${first}, but the transactions after ${after} were requested; take a newer snapshot first.`,
   );
 }

@@ -59,7 +59,7 @@ export class Seeds {
     if (silent.length === 0) return "";
     const refusing = silent.filter((address) => this.#addresses.get(address)!.wasRefused);
     return refusing.length > 0
-      ? ` ${this.#node} is to join through ${refusing.join(" and ")}, but the connection is refused: its log says why.`
-      : ` ${this.#node} is to join through ${silent.join(" and ")}, where no node responds: check the address.`;
+      ? ` ${this.#node} is trying to join through ${refusing.join(" and ")}, but the connection is refused: its log says why.`
+      : ` ${this.#node} is trying to join through ${silent.join(" and ")}, where no node responds: check the address.`;
   }
 }

@@ -129,7 +129,7 @@ export class Schema {
         "too_old",
         origin !== undefined
           ? `${rows}, and ${origin.file} has no migration to version ${from + 1}: add it to "migrations".`
-          : `${rows}, and this node reads versions ${oldest} to ${version}: start it once with one that reads ${from} and writes ${oldest} or later, let it make a snapshot, then start this one.`,
+          : `${rows}, and this node reads versions ${oldest} to ${version}: start the node once with a Lightcone release that reads version ${from} and writes version ${oldest} or later. Let that release take a snapshot, then start this release again.`,
       );
     }
     return migrations.slice(from - oldest);

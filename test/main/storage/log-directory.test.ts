@@ -82,8 +82,8 @@ it("is not taken over by another data directory, node or process, nor exchanged 
   live("one");
   cpSync(at("one"), at("old"), { recursive: true });
   live("one");
-  expect(() => open("old")).toThrow(/holds another log of A/);
-  expect(() => open("one", { dataDir: at("new") })).toThrow(/holds another log of A/);
+  expect(() => open("old")).toThrow(/holds a log of A that does not belong to/);
+  expect(() => open("one", { dataDir: at("new") })).toThrow(/holds a log of A that does not belong to/);
   expect(() => open("one", { dataDir: at("b"), node: asNodeId("B") })).toThrow(/belongs to the log of A/);
   expect(() => open("data")).toThrow(/a directory of its own/);
   const running = open("one");

@@ -48,7 +48,7 @@ describe("a start", () => {
     ];
     expect(said).toEqual([
       "The rows of module bank are of version 3, and this node reads versions up to 2: start it with the Lightcone that wrote them, or a newer one.",
-      "The rows of module bank are of version 1, and this node reads versions 2 to 3: start it once with one that reads 1 and writes 2 or later, let it make a snapshot, then start this one.",
+      "The rows of module bank are of version 1, and this node reads versions 2 to 3: start the node once with a Lightcone release that reads version 1 and writes version 2 or later. Let that release take a snapshot, then start this release again.",
       'There are rows of a module "stock" (version 1), which this node does not have: start it with that module (--module FILE).',
       'The row of bank.accounts under "alice" cannot be brought to version 2 (TypeError: a balance of version 1 is a number): restore an older copy of the data, or report the row.',
       "data/node-1/log/00000001.log has format 2 and this Lightcone reads up to 1; use the newer Lightcone, or another --data-dir.",

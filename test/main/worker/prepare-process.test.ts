@@ -19,7 +19,7 @@ it.concurrent.each([
   ["a throw", 'throw new Error("thrown")', /^The node failed: Error: thrown/],
   ["a late throw", 'setImmediate(() => { throw new Error("late") })', /^The node failed: Error: late/],
   ["a rejection", 'Promise.reject(new Error("rejected"))', /^The node failed: Error: rejected/],
-  ["a wait without end", "", /^The node failed: its start waits for something/],
+  ["a wait without end", "", /^The node failed: its startup is waiting for something/],
 ])("a start ends with a sentence after %s", async (name, trouble, sentence) => {
   // The handshake of the node with itself never begins.
   const code = `import tls from "node:tls"; tls.connect = () => { ${trouble}; return new tls.TLSSocket(); };`;

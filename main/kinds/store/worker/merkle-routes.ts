@@ -20,7 +20,10 @@ export function merkleTree(subject: Subject, range: string | null, prefix: strin
   const { forest, fingerprint } = ranges;
   if (range === null) {
     if (prefix !== null) {
-      throw new HttpError("bad_input", "prefix names a node of one range's tree: say which range, too.");
+      throw new HttpError(
+        "bad_input",
+        'The parameter "prefix" selects a node in the Merkle tree of one range: give the parameter "range" too.',
+      );
     }
     return {
       node_id: node,

@@ -38,12 +38,12 @@ export function checkBeliefs(events: readonly TraceEvent[]): Verdict {
     const isFirst = before === undefined || previous === null;
     if (isFirst || isAbove({ status, incarnation }, before)) continue;
     return verdictsOf(checker, changes).invalid(
-      `${event.node} took back what it believed of ${about}.`,
+      `${event.node} reverted the status of ${about} without a higher incarnation.`,
       [],
       [
-        `${event.node} held ${about} ${before.status} with incarnation ${before.incarnation}.`,
-        `Then it called it ${status} with incarnation ${incarnation}, which is not above that.`,
-        "Only a higher incarnation, which only the member itself issues, revives or clears it.",
+        `${event.node} saw ${about} as ${before.status} with incarnation ${before.incarnation}.`,
+        `Then ${event.node} saw ${about} as ${status} with incarnation ${incarnation}, which does not override the earlier status.`,
+        "A suspected or dead member becomes alive again only with a higher incarnation, which only the member itself issues.",
       ],
       [before.event, event].map(refOf),
     );

@@ -62,7 +62,7 @@ export function checkConvergence(
         ...[0, other].map(
           (index) => `${holders[index]} holds ${describeVersions(versions[index]!)} for ${key}.`,
         ),
-        "Nothing is written any more, so they should hold the same.",
+        "Writes have stopped, so the replicas should be identical.",
       ],
     );
   }

@@ -54,7 +54,7 @@ export function checkDurability(writes: readonly WrittenVersion[], states: reado
   const silent = acknowledged.filter(({ dot }) => dot === null).length;
   if (silent > 0) {
     return verdicts.unknown(
-      `${plural(silent, "acknowledged write")} came back without a dot, so nothing can be said of them.`,
+      `${plural(silent, "acknowledged write")} came back without a dot, so durability cannot be checked.`,
     );
   }
   return verdicts.valid(
@@ -232,7 +232,7 @@ function reused(verdicts: Verdicts, twins: readonly [WrittenVersion, WrittenVers
     [
       asSentence(`${did(first.operation)}, acknowledged as ${first.dot}`),
       asSentence(`${did(second.operation)}, acknowledged as ${second.dot} as well`),
-      "A dot names one write; replicas take the two for the same, and one of them is lost.",
+      "A dot must identify a single write. Replicas treat these two writes as the same write, so one of them is lost.",
     ],
   );
 }
@@ -257,8 +257,8 @@ function lost(
       asSentence(`${did(operation)}; it was acknowledged as ${dot}`),
       `At the end the replicas hold for ${key}: ${found.join("; ")}.`,
       overwriters.length === 0
-        ? "No write that had seen it took its place."
-        : `What had overwritten it is gone as well: ${overwriters.map(({ operation }) => asked(operation)).join(", ")}.`,
+        ? "No causally later write replaced it."
+        : `The writes that had overwritten it are gone as well: ${overwriters.map(({ operation }) => asked(operation)).join(", ")}.`,
     ],
   );
 }
@@ -274,6 +274,6 @@ function returned(
   return verdicts.invalid(`${inShort(value)} was deleted and is back.`, proof, [
     ...(source ? [asSentence(did(source.operation))] : []),
     asSentence(`${did(deleted.operation)}, having seen ${formatDot(dot)}, and was acknowledged`),
-    `At the end ${nodes.join(", ")} ${nodes.length === 1 ? "holds" : "hold"} ${inShort(value)} all the same, and the tombstone is gone.`,
+    `At the end ${nodes.join(", ")} ${nodes.length === 1 ? "holds" : "hold"} ${inShort(value)} despite the delete, and the tombstone is gone.`,
   ]);
 }

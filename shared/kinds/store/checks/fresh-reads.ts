@@ -70,7 +70,7 @@ function stale(verdicts: Verdicts, write: Access, read: Access): Verdict {
     why: [
       `${asSentence(did(write.operation)).slice(0, -1)}, as ${write.dot}, and was acknowledged.`,
       `After that ${did(read.operation)}, and the answer had not seen ${write.dot}.`,
-      "The replicas that acknowledged the one and those that answered the other have none in common.",
+      "The replicas that acknowledged the write and the replicas that responded to the read do not overlap.",
     ],
   });
 }

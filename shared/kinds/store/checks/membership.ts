@@ -162,11 +162,11 @@ export function checkAccuracy(
   for (const { about, at: time, event } of convictions.sort((a, b) => a.at - b.at)) {
     if (!faults.isWell(about, time - settleMs, time, slowMs)) continue;
     return verdicts.invalid(
-      `${event.node} convicted ${about}, which ran and could be reached.`,
+      `${event.node} declared ${about} dead, although ${about} was running and reachable.`,
       [],
       [
         `${event.node} called ${about} dead ${at(event)}.`,
-        `For ${settleMs} ms before, ${about} was neither stopped nor paused, and none of its links was cut or changed.`,
+        `For ${settleMs} ms before, ${about} was neither stopped nor paused, and none of its links was blocked or changed.`,
       ],
       [refOf(event)],
     );
@@ -200,7 +200,7 @@ export function checkCompleteness(events: readonly RecordedEvent[], { noticeMs }
           [],
           [
             `${node} was down from ${(from / 1000).toFixed(3)} s (${event.name}).`,
-            `${observer} ran all the time, yet ${noticeMs} ms later it still held ${node} for ${belief.status} (since ${(belief.at / 1000).toFixed(3)} s).`,
+            `${observer} ran all the time, yet ${noticeMs} ms later it still saw ${node} as ${belief.status} (since ${(belief.at / 1000).toFixed(3)} s).`,
           ],
           [refOf(event), refOf(belief.event)],
         );

@@ -106,7 +106,7 @@ function* stormProblems({ storm, cluster }: Scenario): Generator<Problem> {
   if (forGood >= 0 && cluster.nodes.length <= n) {
     yield {
       path: ["storm", "faults", forGood],
-      message: `"lose-node" leaves as many nodes as a key has replicas, and the cluster has no more than these ${n}`,
+      message: `"lose-node" needs more than n = ${n} nodes, because n nodes must remain after the loss`,
     };
   }
 }

@@ -25,6 +25,6 @@ export const checkedCalls: NonNullable<Dialect["checked"]> = ({ model, only }, a
   const isOfKeys = checkedType({ model }) === "keys";
   const calls = only && isOfKeys ? all.filter((call) => isStrongCall(call, cluster)) : all;
   const { length } = isOfKeys ? calls.filter(hasUnjudgedComparison) : [];
-  const unjudged = `The condition of ${plural(length, "transaction")} was not judged: only comparisons that held, of keys that were then written, are.`;
+  const unjudged = `The condition of ${plural(length, "transaction")} was not judged: a comparison is judged only if it succeeded and its key was then written.`;
   return { calls, unjudged: length === 0 ? null : unjudged };
 };

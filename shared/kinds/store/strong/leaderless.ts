@@ -33,12 +33,12 @@ export class Leaderless {
 function sentenceOf({ number, raft }: Group, introduced: ReadonlyMap<NodeId, MemberId>): string {
   const { voters } = raft.log.configuration;
   if (voters.length === 0)
-    return `${nodeOfMember(raft.self)} has no log of Raft group ${number}, and waits for a leader to send it. If the node has had one, check that --data-dir is the right directory.`;
+    return `${nodeOfMember(raft.self)} has no log of Raft group ${number}, and waits for a leader to send it. If the node had this log before, check that --data-dir is the right directory.`;
   if (!raft.hasElectionTimer) return `Raft group ${number} waits for a leader. ${manualElectionAdvice}`;
   const replaced = voters.filter((voter) => (introduced.get(nodeOfMember(voter)) ?? voter) !== voter);
   const folders =
     replaced.length === 0
       ? ""
       : ` The vote of ${listed(replaced.map(nodeOfMember))} is in a different data directory from the one in use.`;
-  return `Raft group ${number} waits for a leader, which needs a majority of ${listed(voters.map(nodeOfMember))}.${folders} Start them on their own data directories. If a majority of those is lost for good, send POST /api/v1/raft/recover.`;
+  return `Raft group ${number} waits for a leader, which needs a majority of ${listed(voters.map(nodeOfMember))}.${folders} Start these voters on their own data directories. If a majority of those directories is lost for good, send POST /api/v1/raft/recover.`;
 }

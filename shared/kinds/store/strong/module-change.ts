@@ -31,7 +31,7 @@ export function assertModulesMayChange(found: Tables, modules: readonly Module[]
   if (changeOfModules(found, modules) === null || !hasPendingChanges(found)) return;
   throw new SchemaError(
     "too_old",
-    `The modules have changed from ${before(found)} to ${userModulesText(modules)}, but the Raft log has calls of the earlier ones that are not applied yet: start all nodes once more with the earlier files, send no calls, and stop them again. If the other nodes have changed already, see "A node that was left behind" in docs/modules.md.`,
+    `The modules have changed from ${before(found)} to ${userModulesText(modules)}, but the Raft log has calls of the earlier modules that are not applied yet: start all nodes once more with the earlier files, send no calls, and stop them again. If the other nodes have changed already, see "A node that was left behind" in docs/modules.md.`,
   );
 }
 

@@ -157,7 +157,7 @@ export function subscribe(
   if (request.after !== "now" && request.log !== undefined && request.log !== id) {
     return {
       code: "another_log",
-      message: `Position ${request.after} is from log ${request.log}, and this one is ${id}. ${resubscribeAdvice}`,
+      message: `Position ${request.after} is from log ${request.log}, but this node has log ${id}. ${resubscribeAdvice}`,
     };
   }
   const after = request.after === "now" ? last : request.after;

@@ -30,7 +30,7 @@ it("where nobody listens, or no node does, it says so, keeps trying, names it to
   const { status, body } = await node.put("k", "v");
   expect(status).toBe(503);
   expect(JSON.stringify(body)).toContain(
-    `node-2 is to join through localhost:${port} and ${place}, where no node responds`,
+    `node-2 is trying to join through localhost:${port} and ${place}, where no node responds`,
   );
   await cluster.spawn("node-1", port).ready();
   await eventually("the good news", () => node.stderr.includes(`A node responds at localhost:${port} now.`));

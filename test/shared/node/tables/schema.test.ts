@@ -64,7 +64,7 @@ describe("versions of rows", () => {
     );
     expect(kind).toBe("too_old");
     expect(message).toBe(
-      "The rows of module shop are of version 1, and this node reads versions 2 to 4: start it once with one that reads 1 and writes 2 or later, let it make a snapshot, then start this one.",
+      "The rows of module shop are of version 1, and this node reads versions 2 to 4: start the node once with a Lightcone release that reads version 1 and writes version 2 or later. Let that release take a snapshot, then start this release again.",
     );
   });
 

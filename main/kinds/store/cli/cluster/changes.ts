@@ -78,7 +78,7 @@ export async function evict(
   const before = (await membersOf())[id]!.status;
   if (before !== "dead" && before !== "left" && !isForced) {
     throw new Failure(
-      `${id} is ${before}, not dead. Decommission a node that runs. If it has just failed, wait until it is dead, or use --force.`,
+      `${id} is ${before}, not dead. If the node is running, decommission it instead. If it has just failed, wait until it is dead, or use --force.`,
     );
   }
   await ask(client, "POST", "/gossip/leave", { node_id: id });

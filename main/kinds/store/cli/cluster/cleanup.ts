@@ -135,5 +135,5 @@ function lineOf({ node_id: node, keys_cleaned_up: cleaned, keys_awaiting_cleanup
 
 function extraCopiesOf({ extra_copies: count }: Outcome): string {
   if (count === null || count === 0) return "";
-  return ` It keeps ${counted(count, "key")} of other nodes, because a write asked for more than N replicas: it had ?n=, or N was higher then.`;
+  return ` It keeps ${counted(count, "key")} of other nodes, because a write asked for more than N replicas: the write had the parameter ?n=, or N was higher at that time.`;
 }

@@ -69,6 +69,6 @@ export function checkExplainedReads(
   const left =
     unsaid === 0
       ? ""
-      : ` ${plural(unsaid, "counter")} could not be judged: writes did not say what their clients had read.`;
+      : ` ${plural(unsaid, "counter")} could not be judged: the history does not record what the clients had read before they wrote.`;
   return verdicts.valid(`${plural(reads, "read")} can be explained by what clients were told.${left}`);
 }

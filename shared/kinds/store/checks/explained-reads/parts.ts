@@ -78,14 +78,14 @@ function wrongSum(
 ): Unexplained {
   const counted = parts.filter((_, index) => fates[index] !== "gone").map(({ write }) => write.operation);
   return {
-    summary: `The counter ${read.operation.key} was read as ${found}, which no choice of its increments comes to.`,
+    summary: `The counter ${read.operation.key} was read as ${found}, but no possible combination of its increments has that sum.`,
     isLoss: found < certain && parts.every(({ added }) => added >= 0),
     proof: [...counted, read.operation],
     why: [
-      `What was acknowledged before and not deleted comes to ${certain}.`,
+      `The increments that were acknowledged before the read and not deleted add up to ${certain}.`,
       open.length === 0
-        ? "Nothing else may have been counted."
-        : `Besides, each of these may have been counted or not: ${open.join(", ")}.`,
+        ? "No other increment can be included in the sum."
+        : `Each of these further increments may or may not be included: ${open.join(", ")}.`,
       asSentence(did(read.operation)),
     ],
   };
@@ -106,7 +106,11 @@ export function unexplainedElement(history: KeyHistory): Unexplained | null {
       if (!found.has(element)) {
         const lost = adds.find((_, index) => fates[index] === "there");
         if (lost !== undefined)
-          return isLost(read, lost.write, `No delete that may have seen ${element} came between.`);
+          return isLost(
+            read,
+            lost.write,
+            `No delete that may have seen ${element} happened between the write and the read.`,
+          );
       } else if (fates.every((fate) => fate === "gone")) return isBack(read, element, adds);
     }
   }
@@ -131,10 +135,10 @@ function addedBy(write: ClientOperation): Part<string>[] {
 }
 
 const isBack = (read: ClientOperation, element: string, adds: readonly Part<string>[]): Unexplained => ({
-  summary: `${element} had been taken out of ${read.operation.key} and is back.`,
+  summary: `${element} had been removed from ${read.operation.key} and is back.`,
   proof: [...adds.map(({ write }): Operation => write.operation), read.operation],
   why: [
-    `Whoever took ${element} out had read it, and was acknowledged.`,
+    `The client that removed ${element} had read it first, and the removal was acknowledged.`,
     asSentence(`after that ${did(read.operation)}`),
   ],
 });

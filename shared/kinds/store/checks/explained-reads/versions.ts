@@ -54,7 +54,7 @@ export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Un
       if (!isInTime(read, put)) break;
       if (first !== undefined && isInTime(read, first)) continue;
       if (!sources.includes(put) && history.isOwed(read, put))
-        return isLost(read, put, "Nobody wrote or deleted the key with knowledge of it.");
+        return isLost(read, put, "No client that had seen this write overwrote or deleted the key.");
     }
     const isOwed = (put: ClientOperation) => history.isOwed(read, put);
     const last = everyPut.findLast(isOwed);
@@ -66,7 +66,11 @@ export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Un
     const isAfter = ({ operation }: ClientOperation) => operation.returned > last.operation.invoked;
     if (sources.some(isAfter) || deletes.some((write) => isInTime(read, write) && isAfter(write)))
       return null;
-    return isLost(read, last, "All that was read had been written before it was asked for.");
+    return isLost(
+      read,
+      last,
+      "Every value that the read returned was written before the missing write began.",
+    );
   }
 
   function returned(read: ClientOperation, sources: readonly ClientOperation[]): Unexplained | null {
@@ -103,7 +107,7 @@ export function outOfNowhere({ failed }: KeyHistory, read: ClientOperation, valu
         ? asSentence(
             `the only write of it was refused, and its client told that it had no effect: ${did(refused.operation)}`,
           )
-        : "Nobody had asked to write it when the read returned.",
+        : "No write of this value had begun when the read returned.",
     ],
   };
 }
@@ -135,7 +139,7 @@ const isBack = (
 });
 
 const notOne = (read: ClientOperation, sources: readonly ClientOperation[]): Unexplained => ({
-  summary: `A read of ${read.operation.key} found ${sources.length} values, and only the last one is kept there.`,
+  summary: `A read of ${read.operation.key} found ${sources.length} values, but a last-write-wins key has only one value.`,
   proof: [...sources, read].map(({ operation }) => operation),
   why: [asSentence(did(read.operation))],
 });

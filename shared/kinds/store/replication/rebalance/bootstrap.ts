@@ -70,7 +70,7 @@ export class Bootstrap {
       ? "It serves eventual keys as a new cluster, so its reads miss what an existing cluster holds."
       : isClusterExisting
         ? "It has no data and was started with --existing-cluster, so it serves no reads."
-        : `If it finds no node with data within ${searchTime / 1_000} seconds of its start, it serves without them.`;
+        : `If it finds no node with data within ${searchTime / 1_000} seconds of its start, it serves without its seeds.`;
     return [`${problem}. ${meanwhile} ${advice}`];
   }
 

@@ -29,7 +29,7 @@ export const judgeCuts: Judge<"consistent-cuts"> = (_, { eventLog }) => {
       return result(text, "violated", found, [cut, eventLog.send(event.message!)!, event]);
     }
   }
-  const found = `The nodes cut for ${plural(cuts.size, "snapshot")}, and no message crossed a cut backwards.`;
+  const found = `The nodes recorded cuts for ${plural(cuts.size, "snapshot")}, and no message crossed a cut backwards.`;
   return result(text, "holds", found, [...cuts.get(Math.max(...cuts.keys()))!.values()]);
 };
 

@@ -59,7 +59,7 @@ export function doubtsOf(
 function contradiction({ summary, why, proof, isLoss = false }: Unexplained): Doubt {
   const lead = isLoss
     ? "The dots hide a loss."
-    : "The dots cannot be believed, because the values contradict them.";
+    : "The dots cannot be trusted, because the values contradict them.";
   return { isLoss, found: [lead, summary, ...why].join(" "), proof };
 }
 
@@ -87,7 +87,7 @@ function usedAgain(accesses: readonly Access[]): Doubt[] {
     const highest = seen.get(writer) ?? 0;
     if (counter > highest) continue;
     const how = asSentence(`${did(operation)} as ${dot}, after an answer had seen ${writer}:${highest}`);
-    const found = `The dots cannot be believed, because ${writer} has counted from the beginning again. ${how} Use "explained-reads", which judges by values.`;
+    const found = `The dots cannot be trusted, because ${writer} has reset its counter. ${how} Use "explained-reads", which judges by values.`;
     return [{ isLoss: false, found, proof: [operation] }];
   }
   return [];
@@ -97,5 +97,5 @@ function usedAgain(accesses: readonly Access[]): Doubt[] {
 function ofStrongKeys(subject: Subject): Doubt[] {
   const { verdict, found } = judgeCheck({ model: "kv", is: "valid", only: "strong" }, subject);
   if (verdict !== "violated") return [];
-  return [{ isLoss: false, found: `The versions of strong keys cannot be believed. ${found}`, proof: [] }];
+  return [{ isLoss: false, found: `The versions of strong keys cannot be trusted. ${found}`, proof: [] }];
 }

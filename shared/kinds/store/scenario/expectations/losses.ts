@@ -66,7 +66,7 @@ export const judgeNoLostWrites: Judge<"no-lost-writes"> = (_, subject) => {
     return result(
       words,
       "unknown",
-      `${verdict.summary} Without events nobody can say whether a write without an answer overwrote it.`,
+      `${verdict.summary} Without events, the check cannot determine whether a write that got no response overwrote it.`,
     );
   }
   return unlessDoubted(words, verdict, subject, "final read");
@@ -77,7 +77,7 @@ export const judgeFreshReads: Judge<"fresh-reads"> = (_, subject) => {
   const accesses = accessesOf(subject);
   const reads = accesses.filter(({ dot }) => dot === null).length;
   if (reads === 0 || reads === accesses.length) {
-    return result(words, "unknown", "It takes an acknowledged write and a read that was answered.");
+    return result(words, "unknown", "The check needs an acknowledged write and a read that got a response.");
   }
   return unlessDoubted(words, checkFreshReads(accesses), subject, "clients");
 };

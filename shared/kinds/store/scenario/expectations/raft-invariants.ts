@@ -32,7 +32,11 @@ export const judgeRaftInvariants: Judge<"raft-invariants"> = (wanted, subject) =
   }
   if (trace.report !== null)
     return result(label, verdictIf("broken"), trace.report.found, [trace.report.event]);
-  return result(label, verdictIf("hold"), `${plural(count, "change")} of terms, votes and logs broke none.`);
+  return result(
+    label,
+    verdictIf("hold"),
+    `${plural(count, "change")} of terms, votes and logs broke no invariant.`,
+  );
 };
 
 class Trace {

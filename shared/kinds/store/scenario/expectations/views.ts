@@ -54,7 +54,7 @@ export const judgeSettled: Judge<"settled"> = (_, subject) => {
     const status = members.find((member) => member.node === other)?.status ?? "not known at all";
     const last = subject.inTime.findLast((event) => event.node === node && isBelief(event, other));
     const is = nodes.includes(other) ? "runs" : "does not run";
-    const found = `For ${node}, ${other} is ${status}, but it ${is}.`;
+    const found = `For ${node}, ${other} is ${status}, but ${other} ${is}.`;
     return result(label, "violated", found, last === undefined ? [] : [last]);
   }
   return result(label, "holds", `${listed(nodes)} agree.`);

@@ -119,7 +119,7 @@ describe("accuracy", () => {
     const found = accuracy(text);
     expect(found).toMatchObject({
       verdict: "invalid",
-      summary: "A convicted B, which ran and could be reached.",
+      summary: "A declared B dead, although B was running and reachable.",
     });
     expect(found.counterExample!.events).toEqual([expect.objectContaining({ node: "A" })]);
   });

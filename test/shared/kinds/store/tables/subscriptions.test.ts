@@ -127,7 +127,7 @@ describe("a subscription", () => {
     expect(open({ ...wanted, log: "log-0" }, 5)).toEqual({
       code: "another_log",
       message:
-        'Position 3 is from log log-0, and this one is log-1. Subscribe from "now", then read the rows.',
+        'Position 3 is from log log-0, but this node has log log-1. Subscribe from "now", then read the rows.',
     });
     expect(open({ module: "bank", after: "now", log: "log-0" }, 5)).toBeInstanceOf(Subscription);
   });
