@@ -87,7 +87,7 @@ function operationsOf({ name, eventLog, isWanted, part, warn }: Source, format: 
   );
   if (missing.length > 0)
     warn(
-      `The part leaves out ${plural(missing.length, "write")} of its keys, so a checker may call a correct run invalid. Choose the part only by its key and its end.`,
+      `The part leaves out ${plural(missing.length, "write")} of its keys, so a checker may call a correct run invalid. Limit the part only by key and by end time.`,
     );
   if (session.leftOut.length > 0 && part?.key === undefined)
     warn(
@@ -96,7 +96,7 @@ function operationsOf({ name, eventLog, isWanted, part, warn }: Source, format: 
   const conditional = operations.filter(isConditional).length;
   if (conditional > 0)
     warn(
-      `The history has ${plural(conditional, "conditional write")} without the condition, so a checker cannot judge it. "lightcone check" judges it in the recording.`,
+      `The history has ${plural(conditional, "conditional write")} without the condition, so a checker cannot judge the history. Run "lightcone check" on the recording instead.`,
     );
   return operations;
 }

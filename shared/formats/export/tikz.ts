@@ -33,7 +33,7 @@ export function tikz(source: Source, style: Style, widthCm = texPage.widthCm): s
   const { text, notes } = tikzOf(sheets, style, measure);
   for (const note of [...diagram.notes, ...notes]) warn(note);
   if (sheets.some((sheet) => sheet.pointsPerPixel < pointsPerPixel))
-    warn("A row is higher than a page, so it is scaled down, and its text with it: choose a shorter part.");
+    warn("A row is higher than a page, so the row and its text are scaled down: choose a shorter part.");
   return text;
 }
 

@@ -151,7 +151,7 @@ export function noteShifts(lanes: readonly ShiftedLane[], problems: Problems): v
       place,
       index < namedMax
         ? `the clock of ${name} seems to be ${duration(Math.abs(shiftMs))} ${error}, so its whole lane was moved ${way} by that much`
-        : "the clock of another lane seems to be wrong by less, and that lane was moved too",
+        : "the clock of another lane seems to have a smaller offset, and that lane was moved too",
     );
   }
 }

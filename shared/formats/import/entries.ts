@@ -185,7 +185,7 @@ function layoutOf(
   if (isBlankAbove === isBlankBelow)
     report(
       lines[top]!,
-      "the log begins and ends with a clock, and each description was assumed to follow its clock: otherwise give a pattern",
+      "the log begins and ends with a clock, and each description was assumed to follow its clock: if that is wrong, give a pattern",
     );
   return isBlankAbove && !isBlankBelow ? "description first" : "clock first";
 }

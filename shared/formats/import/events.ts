@@ -147,7 +147,7 @@ function findUnusedClocks(lane: readonly Line[], problems: Problems): void {
 function setTimes(lanes: readonly Line[][], problems: Problems): void {
   for (const lane of lanes) lane.sort(({ draft: a }, { draft: b }) => a.life - b.life || a.seq - b.seq);
   const stamps = lanes.map((lane) => lane.map(({ draft, time }) => ({ text: time, place: draft.place })));
-  const times = timesOf(stamps, "to decide it, write dates like 2025-01-31", problems);
+  const times = timesOf(stamps, "to remove the ambiguity, write dates like 2025-01-31", problems);
   for (const [number, lane] of lanes.entries())
     for (const [index, { draft }] of lane.entries()) draft.at = times[number]![index]!;
 }

@@ -11,7 +11,7 @@ const countOf = ({ clock, host }: ClockEntry) => countIn(clock, host);
 const contentOf = ({ description, clock, stamp }: ClockEntry) =>
   JSON.stringify([description, clock, stamp.text]);
 const dateAdvice =
-  "to decide it, put a group named day, month or year around its first number in the pattern";
+  "to remove the ambiguity, put a group named day, month or year around the date's first number in the pattern";
 
 /**
  * A host that has entries in several of `starts` was started once for each. `isAppended`: GoVector has appended the run
@@ -84,7 +84,7 @@ function laneOf(
       first.detail = { ...first.detail, [importDetail.guessedOrder]: why };
       problems.add(
         first.place,
-        "another file has a host of the same name, and this one was taken as its restart: if they are two processes, rename one",
+        "another file has a host of the same name, so this host was assumed to be the same process after a restart: if they are two processes, rename one",
       );
     }
     return steps;

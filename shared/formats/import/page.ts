@@ -50,7 +50,7 @@ export function readPage(file: InputFile, unpack: Unpack, room = new MemoryBudge
   if (version > pageVersion)
     throw new LabError(
       "newer_version",
-      `${file.name} was exported by a newer Lightcone (format ${version}, this one reads ${pageVersion}): import it with that one, or open it in a browser.`,
+      `${file.name} was exported by a newer Lightcone (format ${version}, this one reads ${pageVersion}): import it with the newer version, or open it in a browser.`,
     );
   const about = first.read((json) => aboutSchema.parse(json));
   if (about === undefined) throw refusal(first.place, "the description of the recording is damaged");

@@ -69,7 +69,7 @@ export function pairParts(parts: Group): Pairing[] {
     const index = runs.findLastIndex((run) => !clash(run.parts, [loner]));
     const joined = [...runs.at(index)!.parts, loner];
     const message =
-      "the file has no executions, and was taken as a part of the last one that lacks its hosts";
+      "the file has no executions, so it was added to the last execution that has none of the file's hosts";
     if (index === -1 && runs.length > 1) runs.push({ parts: [loner], guess: null });
     else
       runs.splice(

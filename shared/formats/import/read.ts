@@ -27,9 +27,9 @@ export interface ReadOptions extends LogOptions {
 const advice: Readonly<Record<Format, string>> = {
   trace: "A trace needs spans, each with an id and the time of its start.",
   events: 'JSON Lines need one object on each line, with at least "node" and "name".',
-  log: "For a log with vector clocks, give a pattern with the groups host, clock and event. For one with times, give the groups timestamp, host, request and event.",
+  log: "For a log with vector clocks, give a pattern with the groups host, clock and event. For a log with times, give the groups timestamp, host, request and event.",
   plain:
-    "A log needs a time on each line. For an unusual one, give a pattern with the groups timestamp, host, request and event.",
+    "A log needs a time on each line. For a log in an unusual format, give a pattern with the groups timestamp, host, request and event.",
 };
 
 const formatNames: Readonly<Record<Format, string>> = {

@@ -166,7 +166,7 @@ function setTimes(ordered: readonly Draft[], toleranceMs: number, problems: Prob
     } else if (at < least - toleranceMs - noiseMs) {
       problems.add(
         draft.place,
-        "the event has an earlier time than its cause, which no constant offset of a clock explains, so it was moved forward by itself",
+        "the event has an earlier time than its cause, which no constant offset of a clock explains, so this event alone was moved forward",
       );
       move(draft, least);
     } else if (at < least - toleranceMs) draft.at = least;

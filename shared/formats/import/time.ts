@@ -98,7 +98,7 @@ function readNumbers(readings: readonly Reading[], problems: Problems): void {
     else
       problems.add(
         reading.place,
-        "the time was read as milliseconds, because others are too small for seconds since 1970: write a unit after the numbers, such as 5s or 5ns",
+        "the time was read as milliseconds, because other times are too small to be seconds since 1970: write a unit after the numbers, such as 5s or 5ns",
       );
 }
 
@@ -191,7 +191,7 @@ function unroll(
     for (const [index, reading] of lane.entries()) {
       if (index === 0 ? isLate : turns[number]![index]) {
         periods += 1;
-        problems.add(reading.place, `the time has no ${name}, and was taken to be of the next ${name}`);
+        problems.add(reading.place, `the time has no ${name}, and was assumed to be in the next ${name}`);
       }
       reading.at += periods * periodMs;
     }

@@ -103,7 +103,7 @@ export function readLessonRecording(text: string, file: string): LessonRecording
   if (typeof format === "number" && format > recordingFormat)
     throw new LabError(
       "newer_version",
-      `${file} was made by a newer Lightcone (format ${format}, this one reads ${recordingFormat}): open it with that one.`,
+      `${file} was made by a newer Lightcone (format ${format}, this one reads ${recordingFormat}): open it with the newer version.`,
     );
   try {
     const { runs, ...about } = fileSchema.parse(json);

@@ -44,7 +44,7 @@ export class Callers {
       this.#add(client, own);
     if (keeper !== undefined && caller !== keeper)
       this.#warn(
-        `The ${op} of ${key} overlaps another request of ${keeper.name}, and goes without its causal session.`,
+        `The ${op} of ${key} overlaps another request of ${keeper.name}, so it is saved without its causal session.`,
         at,
       );
     caller.busyUntil = answeredAt;

@@ -43,7 +43,7 @@ export class Clients {
       }
       if (detail.digest !== undefined)
         this.#warn(
-          `The value of ${key} was too long to be recorded. Its beginning and digest stand in for it.`,
+          `The value of ${key} was too long to be recorded. The scenario uses the value's beginning and digest instead.`,
           at,
         );
       const as = this.#name(nameOf(request));
@@ -133,7 +133,7 @@ export class Clients {
     for (const [name, value] of Object.entries({ forward, wait })) {
       if (value === undefined) continue;
       this.#warn(
-        `A scenario has no option "${name}": the ${request.op} of ${request.key} goes without it.`,
+        `A scenario has no option "${name}": the ${request.op} of ${request.key} is saved without that option.`,
         request.at,
       );
     }
@@ -148,7 +148,10 @@ export class Clients {
     const earlier = this.#givers.get(key)?.filter(({ answeredAt }) => answeredAt <= at) ?? [];
     const source = sourceOf(request, earlier);
     if (source !== undefined) return { context: this.#names.get(source)! };
-    this.#warn(`The context of the ${op} of ${key} is not that of an earlier step, and is left out.`, at);
+    this.#warn(
+      `The context of the ${op} of ${key} does not come from an earlier step, so the context is left out.`,
+      at,
+    );
     return {};
   }
 

@@ -94,7 +94,8 @@ function obstacleIn(event: RecordedEvent): string | null {
   if (!isLab(event, "cluster")) return null;
   const { kind, joined, resumed } = detailOf(event, "cluster");
   if (handKindOf(kind) === undefined) return "Only a store or a register can be continued by hand.";
-  if (joined !== undefined) return "The lab had joined its nodes, and cannot start them again.";
+  if (joined !== undefined)
+    return "The lab had joined nodes that were already running, and cannot start them again.";
   return resumed === true ? `Its cluster was resumed, and began with earlier data. ${beginAnew}` : null;
 }
 

@@ -79,7 +79,10 @@ class NodeReader {
         this.#step(begunAt, { name, value: { node, clock } });
         this.#add(node);
         if (detail.storage !== undefined)
-          this.#warn(`${node} was restarted with other settings of storage. Here it keeps its settings.`, at);
+          this.#warn(
+            `${node} was restarted with other storage settings. In the scenario, the node keeps its settings.`,
+            at,
+          );
         break;
       }
       case "node-removed":
@@ -133,7 +136,7 @@ class NodeReader {
     for (const step of machine.ending) if (step.endedAt === Infinity) step.endedAt = at;
     if (isKnown || (cause === "error" && Object.keys(machine.disk).length > 0)) return;
     this.#step(at, { name: cause === "success" ? "stop" : "kill", value: node });
-    if (cause === "error") this.#warn(`${node} ended by itself. Here it is killed.`, at);
+    if (cause === "error") this.#warn(`${node} ended by itself. In the scenario, the node is killed.`, at);
   }
 
   #disk(node: NodeId, machine: Machine, at: TimeMs, detail: DetailOf<"disk">): void {
@@ -149,7 +152,10 @@ class NodeReader {
       machine.disk = Object.fromEntries(faults.filter((fault) => !isEnded(fault)));
       this.#step(at, ...healed(node, ended));
       if (ended.fail !== undefined)
-        this.#warn(`A failure of the disk of ${node} was taken back. Here it lasts until the node ends.`, at);
+        this.#warn(
+          `A failure of the disk of ${node} was healed. In the scenario, the failure lasts until the node's process ends.`,
+          at,
+        );
     } else {
       const change = withoutAbsent({
         slow: detail.slow,

@@ -61,7 +61,7 @@ const knownActs: ReadonlySet<string> = new Set(
   hand-mode hand-choice hand-all hand-pass hand-passed stood-still ${labNotes.join(" ")}`.split(/\s+/),
 );
 const ofTimes =
-  "The steps keep their times, because outcomes depend on them. Another seed, or real processes, may give others.";
+  "The steps keep their times, because outcomes depend on them. Another seed, or real processes, may give other outcomes.";
 const onCommand =
   "Replicas are compared only where a step says so: a periodic comparison would repair them at another time in each run.";
 
@@ -195,7 +195,7 @@ function clusterOf({ cluster: event, kept }: HandEvents, { kind }: KindSaving): 
   const isSimulated = kept.some((each) => fieldOf(each, "address") === simulatedAddress(cluster.nodes[0]!));
   if ((isSimulated && isByHand !== true) || name === "scenario")
     throw badInput(
-      "This session is a run of a scenario, so nothing in it was done by hand: pass on that scenario's file.",
+      "This session is a run of a scenario, so nothing in it was done by hand: share that scenario's file instead.",
     );
   const { replication = {}, ...others } = cluster;
   return Object.keys(replication).length === 0 ? others : cluster;
@@ -239,11 +239,11 @@ function warnOfSession(
   }
   if (detailOf(hand.cluster, "cluster").joined !== undefined)
     warn(
-      "The lab had joined a cluster that ran already. The scenario begins with new nodes and without data.",
+      "The lab had joined a cluster that was already running. The scenario begins with new nodes and without data.",
     );
   if (!hand.hasOptions && keys.size + hand.loadSize > 0)
     warn(
-      "Version 0.1.0 did not record the options of requests. R and W are taken from the answers, and the load is known by its keys.",
+      "Version 0.1.0 did not record the options of requests. R and W are taken from the responses, and the load's requests are recognised by their keys.",
     );
   for (const { node, name, at } of events)
     if (node === labLane && !knownActs.has(name) && !isActOnNode(name))

@@ -52,7 +52,9 @@ export class Effects {
       after: (ms, timer, ...value: unknown[]) => {
         if (value.length > 0) throw new TypeError("A timer carries no value: keep it in state");
         if (!Number.isFinite(ms) || ms < 0)
-          throw new RangeError(`after() needs milliseconds from 0 and then a timer, not ${String(ms)}`);
+          throw new RangeError(
+            `after() needs a delay of 0 or more milliseconds and then a timer's name, not ${String(ms)}`,
+          );
         this.#next().timers.push([known(timer, "timer", "timers", info.timers), Math.min(ms, delayMsMax)]);
       },
       cancel: (timer) => void this.#next().timers.push([known(timer, "timer", "timers", info.timers), null]),

@@ -79,7 +79,7 @@ export function checkedSnapshot(
       `State and disk have more than ${jsonLengthMax} characters: drop what is not needed`,
     );
   if (!hasDisk && diskJson !== "{}")
-    throw new TypeError("The disk has changed, but the file has none: add disk: () => ({ … })");
+    throw new TypeError("The disk has changed, but the algorithm declares no disk: add disk: () => ({ … })");
   return { state, disk, stateJson, diskJson };
 }
 

@@ -83,7 +83,7 @@ function copied(value: unknown, depth: number, budget: Budget): Json {
 }
 
 function part(value: unknown, name: string | number, depth: number, budget: Budget): Json {
-  if (--budget.left < 0) throw new RangeError("A value has more than a million parts: keep less");
+  if (--budget.left < 0) throw new RangeError("A value has more than a million parts: use a smaller value");
   try {
     return copied(value, depth + 1, budget);
   } catch (error) {

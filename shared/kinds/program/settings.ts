@@ -19,7 +19,10 @@ const positive = z.number().int().min(1);
 export const programSettingsSchema = z.strictObject({
   command: z.array(z.string()).min(1).describe("The program and its arguments. No shell reads them."),
   workload: z.enum(workloadNames).describe("The workload, which defines the requests of the clients."),
-  topology: z.enum(topologyNames).default("grid").describe("The neighbours that broadcast suggests."),
+  topology: z
+    .enum(topologyNames)
+    .default("grid")
+    .describe("The topology that the broadcast workload suggests to the nodes."),
   latency: duration.default(0).describe("The mean latency of messages that have no client at either end."),
   latencyDist: z.enum(latencyDistributions).default("constant").describe("The distribution of the latency."),
   keyCount: positive.optional().describe("How many keys are in use at once."),

@@ -29,7 +29,7 @@ function unusedParts(system: System): string[] {
         .slice(0, 1)
         .map(
           (port) =>
-            `No node is told an address of "${name}": put {${name}.${port}.advertise} into a command or a file.`,
+            `No command or file contains an address of the included system "${name}": put {${name}.${port}.advertise} into a command or a file.`,
         ),
     );
 }
@@ -41,7 +41,7 @@ function warningsOf({ system, nodes, settings, needs }: Part, ports: PortTable, 
   const between = Object.entries(system.ports).filter(([, port]) => port["between-nodes"] !== undefined);
   if (between.length === 0 && !mayBeSilent)
     return [
-      'No port has "between-nodes", so no partition or delay can reach the nodes: add it to those that they dial.',
+      'No port has "between-nodes", so no partition or delay can reach the nodes: add that field to the ports on which the nodes connect to each other.',
     ];
   const texts = new Map(
     nodes.map((node) => [node, JSON.stringify(planOf(system, { ...place, nodes, settings, ports, node }))]),
@@ -53,14 +53,14 @@ function warningsOf({ system, nodes, settings, needs }: Part, ports: PortTable, 
     for (const [node, text] of texts) {
       const owner = nodes.find((other) => other !== node && isIn(text, other, "listen"));
       if (owner !== undefined)
-        return `${node} is told {${name}.listen} of ${owner}. If it dials that address, it bypasses the lab: give it {${name}.advertise} instead.`;
+        return `A command or file of ${node} contains {${name}.listen} of ${owner}. A connection to that address bypasses the lab: use {${name}.advertise} instead.`;
     }
     if (follows !== undefined || (mayBeSilent && setting === undefined)) return [];
     if (!nodes.some((owner) => isIn(all, owner, "advertise")))
-      return `No node is told {${name}.advertise}. If nodes dial the port "${name}", they bypass the lab: put it into the server's advertise setting, or its list of peers.`;
+      return `No command or file contains {${name}.advertise}. If nodes dial the port "${name}", they bypass the lab: put that placeholder into the server's advertise setting, or its list of peers.`;
     return setting === undefined || mentions(all, setting)
       ? []
-      : `The port "${name}" names the setting "${setting}", but no command or file has it. Nodes may then bypass the lab: set it to {${name}.advertise}.`;
+      : `The port "${name}" names the setting "${setting}", but no command or file contains that setting. Nodes may then bypass the lab: set it to {${name}.advertise}.`;
   });
 }
 

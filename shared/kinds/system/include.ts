@@ -89,7 +89,7 @@ function* ports(name: string, { system }: IncludedSystem): Generator<SystemProbl
     if (follows === undefined && !bound.includes(port))
       yield {
         path: ["include", name, "system"],
-        message: `the lab holds {${port}.advertise} of an included system: let ${system.name} bind {${port}.listen} instead`,
+        message: `the lab itself listens on {${port}.advertise} of an included system: let ${system.name} bind {${port}.listen} instead`,
       };
 }
 

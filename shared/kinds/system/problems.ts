@@ -136,7 +136,7 @@ function* repetitions(system: System): Problems {
     if (once === true && (only ?? except) !== undefined)
       yield {
         path: ["setup", index, "once"],
-        message: 'the first node runs a command with "once": leave out "only" and "except"',
+        message: 'a command with "once" always runs on the first node: leave out "only" and "except"',
       };
 }
 
@@ -171,7 +171,7 @@ function* commands(system: System): Problems {
       if (flag !== undefined && !/^-[\w-]+$/u.test(words[index - 1]?.[1] ?? ""))
         yield { path, message: `"${word}" would be one argument: write "${flag}", "${value!}"` };
       const fix = operators.test(word)
-        ? 'leave it out, because the lab keeps the output and the process, or run [sh, -c, "…"]'
+        ? 'leave it out, because the lab captures the output and manages the process, or run [sh, -c, "…"]'
         : expansions.test(word) && 'write the full path, use {dir} or {here}, or run [sh, -c, "…"]';
       if (fix) yield { path, message: `"${word}" is shell syntax, and no shell reads this command: ${fix}` };
     }
@@ -236,7 +236,7 @@ function* ports(system: System): Problems {
     else if (!isTold)
       yield {
         path,
-        message: `the server is never told the port "${name}": put {${name}.listen} or {${name}.listen.port} into a command or a file`,
+        message: `no command or file passes the port "${name}" to the server: put {${name}.listen} or {${name}.listen.port} into a command or a file`,
       };
     for (const field of isBetween ? [] : (["decode", "heartbeats"] as const))
       if (port[field] !== undefined)
@@ -252,7 +252,10 @@ function* follower({ ports: all }: System, name: string): Problems {
   const { port, by } = follows!;
   if (!Object.hasOwn(all, port)) return yield* unknown([port], Object.keys(all), "port", () => path);
   if (all[port]!.follows !== undefined)
-    yield { path, message: `"${port}" follows a port itself: name one that the server is told` };
+    yield {
+      path,
+      message: `"${port}" follows a port itself: name a port that a command or file passes to the server`,
+    };
   if ((between === undefined) !== (all[port]!["between-nodes"] === undefined))
     yield { path, message: `only one of "${name}" and "${port}" has "between-nodes": give it to both` };
   const twin = Object.keys(all).find(
@@ -303,7 +306,7 @@ function* cycles(system: System): Problems {
   const step = stepsOf(ofNodes[0]!).find(({ needs }) => named(needs).includes(ofNodes[1]!))!;
   yield {
     path: ["setup", setup.indexOf(step), "needs"],
-    message: `a node listens only after its set-up, so this never ends (${ofNodes.join(" needs ")}): add except: [${step.needs.join(", ")}], or move the command to "ready"`,
+    message: `a node listens only after its set-up, so the set-up would wait forever (${ofNodes.join(" needs ")}): add except: [${step.needs.join(", ")}], or move the command to "ready"`,
   };
 }
 

@@ -16,15 +16,18 @@ const word = scalar.transform(String);
 
 /** Limits a part to some nodes, or to some values of the settings. */
 const placed = {
-  only: z.array(z.string()).optional().describe('The nodes that have it. "first" is the first node.'),
+  only: z
+    .array(z.string())
+    .optional()
+    .describe('The nodes to which this entry applies. "first" is the first node.'),
   except: z
     .array(z.string())
     .optional()
-    .describe('The nodes that do not have it. "first" is the first node.'),
+    .describe('The nodes to which this entry does not apply. "first" is the first node.'),
   if: z
     .record(z.string(), z.union([scalar, z.array(scalar)]))
     .optional()
-    .describe("It counts only when these settings have these values."),
+    .describe("This entry applies only when these settings have these values."),
 };
 export type Placed = z.infer<z.ZodObject<typeof placed>>;
 
@@ -53,17 +56,19 @@ const portSchema = z.strictObject({
   "between-nodes": z
     .enum(["tcp", "udp", "both"])
     .optional()
-    .describe("Other nodes dial this port. It then has a second address, which the lab holds."),
+    .describe("Other nodes dial this port. The port then has a second address, on which the lab listens."),
   follows: z
     .strictObject({ port: name, by: z.int().min(1).max(30_000) })
     .optional()
-    .describe("The server derives this port by adding a number to another one."),
+    .describe("The server derives this port by adding a number to another port."),
   decode: z.enum(decoderNames).optional().describe("The protocol, so that its messages get names."),
   heartbeats: z.string().optional().describe("A regular expression for the messages that are folded."),
   setting: z
     .string()
     .optional()
-    .describe("The server's setting that advertises the port. The warning about a bypass names it."),
+    .describe(
+      "The server's setting that advertises the port. The lab names this setting when it warns that nodes may bypass the lab.",
+    ),
 });
 
 const processSchema = z.strictObject({
@@ -72,15 +77,23 @@ const processSchema = z.strictObject({
   listens: z
     .array(name)
     .optional()
-    .describe("The ports that it opens. For a single process, by default all that it is told."),
+    .describe(
+      "The ports that the process listens on. For a single process, by default all ports that are passed to it.",
+    ),
   clients: z
     .boolean()
     .optional()
     .describe(
-      "Whether a load sends requests to it. By default true, except for an application's process without a port.",
+      "Whether a load sends requests to this process. By default true, except for an application's process without a port.",
     ),
-  restart: z.boolean().optional().describe("Starts it again when it ends by itself, as a supervisor would."),
-  stop: z.enum(stopSignals).optional().describe("The signal that ends it gracefully. By default SIGTERM."),
+  restart: z
+    .boolean()
+    .optional()
+    .describe("Restarts the process when it exits by itself, as a supervisor would."),
+  stop: z
+    .enum(stopSignals)
+    .optional()
+    .describe("The signal that stops the process gracefully. By default SIGTERM."),
 });
 
 const setupSchema = z.strictObject({
@@ -93,7 +106,9 @@ const setupSchema = z.strictObject({
   once: z
     .boolean()
     .optional()
-    .describe("Only the first node runs it, and not again after a wipe. The other nodes wait for it."),
+    .describe(
+      "Only the first node runs the command, and does not repeat it after a wipe. The other nodes wait for the command.",
+    ),
 });
 
 const readySchema = z.strictObject({
@@ -113,7 +128,10 @@ const listSchema = z.strictObject({
 const fileSchema = z.strictObject({
   path: z.string().describe("A path inside the node's data directory."),
   text: z.string().describe("Parts with the same path are joined in their order."),
-  "before-setup": z.boolean().default(false).describe("Writes it before the set-up, which needs it."),
+  "before-setup": z
+    .boolean()
+    .default(false)
+    .describe("Writes the file before the set-up commands run, so that they can use it."),
   ...placed,
 });
 
@@ -126,7 +144,7 @@ const programSchema = z.strictObject({
       other: z.string().optional(),
     })
     .default({})
-    .describe("The command that installs it."),
+    .describe("The command that installs the program."),
 });
 
 const settingSchema = z.strictObject({
@@ -161,7 +179,10 @@ export const systemSchema = z.strictObject({
     .record(name, portSchema)
     .default({})
     .describe("The ports of a node. The lab chooses their numbers."),
-  lists: z.record(name, listSchema).default({}).describe("Placeholders with a text for each node, joined."),
+  lists: z
+    .record(name, listSchema)
+    .default({})
+    .describe("Placeholders that expand to a list with one item for each node."),
   programs: z
     .record(z.string(), programSchema)
     .default({})

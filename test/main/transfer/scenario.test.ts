@@ -51,9 +51,7 @@ it("real nodes record how clients asked, whichever way they took", async () => {
     { name: "campaign", value: { node } },
     { name: "restart", value: { node } },
   ]);
-  expect(notes).toContainEqual(
-    expect.stringContaining("node-1 was restarted with other settings of storage"),
-  );
+  expect(notes).toContainEqual(expect.stringContaining("node-1 was restarted with other storage settings"));
   expect((await saved(path, { key: "c" })).steps.map((step) => step.do[0]!.name)).not.toContain("delete");
   await expect(saved(path, { from: 1 })).rejects.toThrow(
     "--from cannot choose a part of it: use --key or --to",

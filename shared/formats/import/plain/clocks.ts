@@ -35,7 +35,10 @@ export function clockedSteps(
   if (usable.every((clock) => clock === null)) return null;
   for (const [index, { place }] of named.entries())
     if (clocks[index] === undefined)
-      problems.add(place, "the line has no clock, so it only follows the line before it of its node");
+      problems.add(
+        place,
+        "the line has no clock, so it is ordered only after the previous line of the same node",
+      );
   return ordered(named, usable, problems);
 }
 

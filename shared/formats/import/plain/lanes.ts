@@ -51,7 +51,7 @@ export function placed(files: readonly (readonly LogLine[])[], problems: Problem
   if (new Set(names).size > nodesMax) names = paths.map(([name]) => name!);
   if (sources.size > 0)
     problems.say(
-      `Lanes are named after ${listed([...sources])}, and each is taken to be one process: otherwise give a pattern with the group host.`,
+      `Lanes are named after ${listed([...sources])}, and each lane is assumed to be one process: if that is wrong, give a pattern with the group host.`,
     );
   return lines.map((line, index) => ({
     line,

@@ -61,7 +61,8 @@ function timesOfLines(lines: readonly PlacedLine[], problems: Problems): Map<Log
       return known !== undefined && Number.isNaN(firsts[number]) ? withYear(stamp, known, problems) : stamp;
     }),
   );
-  const advice = "to decide it, give a pattern with a group named day, month or year around its first number";
+  const advice =
+    "to remove the ambiguity, give a pattern with a group named day, month or year around the date's first number";
   const times = timesOf(stamps, advice, problems).flat();
   return new Map(lanes.flat().map(({ line }, index) => [line, times[index]!]));
 }
@@ -76,7 +77,7 @@ function withYear(stamp: Stamp, known: number, problems: Problems): Stamp {
   const year = 1970 + Math.round((known - midnightOf(day, 1970)) / yearMs);
   problems.add(
     stamp.place,
-    "the time has no year, and got that of the other lines; without a zone it was read as UTC",
+    "the time has no year, so the year was taken from the other lines; without a zone it was read as UTC",
   );
   return { ...stamp, text: `${midnightOf(day, year) + time!.ms}ms` };
 }

@@ -64,7 +64,7 @@ function moveRequests(
         node.apartMs = shiftBetween(leastMs, Math.max(leastMs, mostMs));
         problems.add(
           node.span.place,
-          "the span does not fit its caller, which no constant offset of a clock explains, so its work was moved apart from the rest of its lane",
+          "the span does not fit its caller, which no constant offset of a clock explains, so the span's work was shifted in time separately from the rest of its lane",
         );
       }
     }

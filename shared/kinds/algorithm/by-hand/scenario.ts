@@ -62,7 +62,9 @@ export function choicesIn(scenario: Scenario): HandChoices<NamedStep> {
   if (!isByHand(scenario))
     throw badInput(`"${name}" is not a scenario by hand: it lacks the line "byHand: true".`);
   if (scenario.whatIf !== undefined)
-    throw badInput(`"${name}" has "whatIf", which steps by hand cannot keep: use lightcone simulate.`);
+    throw badInput(
+      `"${name}" has "whatIf", which is not supported when you step by hand: use lightcone simulate.`,
+    );
   if (steps.length > handStepsMax)
     throw badInput(`"${name}" has more than ${handStepsMax} steps: use lightcone simulate.`);
   const variant = variantSchema.parse({ ...cluster.settings, nodes: cluster.nodes });

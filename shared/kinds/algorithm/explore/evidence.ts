@@ -76,7 +76,7 @@ export function boundDoubts({ unreached }: Untested, { given, cutting, crashes }
   return [
     ...(cutting.includes("crashes") && crashes === 0
       ? [
-          "The algorithm assumes crashes, but a single one gave too many states. Set the bound on crashes yourself, or hunt.",
+          "The algorithm assumes crashes, but allowing even one crash gave too many states. Set the bound on crashes yourself, or hunt.",
         ]
       : []),
     ...(cutting.length > 0 && hidden.length > 0

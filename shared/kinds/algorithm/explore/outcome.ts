@@ -94,7 +94,7 @@ function finding(facts: Facts, isExact: boolean): string {
       return `${what}. A search found this run beyond the finished bounds, so a shorter one may exist.`;
     const doubt =
       steps === 0
-        ? "It may need another order of the starts, which a hunt tries."
+        ? "The failure may need the nodes to start in another order, which a hunt tries."
         : "Timers of random lengths may not allow that order.";
     return isConfirmed
       ? `${what}. No run ${isExact ? "within these bounds" : "that was covered"} fails in fewer steps.`
@@ -123,7 +123,7 @@ function boundSentences({ bounds, cut, other, also, ended, counterexample }: Fac
     ...(other === null
       ? []
       : [
-          `With ${otherText(other.bounds, bounds)} it was not finished: ${soFar(other)}. Set these bounds explicitly to finish that search.`,
+          `With ${otherText(other.bounds, bounds)} the search was not finished: ${soFar(other)}. Set these bounds explicitly to finish that search.`,
         ]),
   ];
 }
@@ -131,7 +131,7 @@ function boundSentences({ bounds, cut, other, also, ended, counterexample }: Fac
 /** Why runs within the bounds are missing. */
 function gaps({ needs }: Progress, maxDelay: number | null): string[] {
   const moments =
-    "so time matters. It moved only by the least delay, or to the next moment at which a timer or a message was due. Other moments and wrong clocks were not covered.";
+    "so time matters. The search advanced time only by the minimum delay, or to the next moment at which a timer or a message was due. Other moments and wrong clocks were not covered.";
   return [
     ...(maxDelay === null ? [] : [`The algorithm assumes a maxDelay, ${moments}`]),
     ...needs.map(({ of, handler }) =>
@@ -167,7 +167,7 @@ function methodSentences({ alike, randomIn, needs, collisionChance }: Progress):
   return [
     ...(changesTimers
       ? [
-          `random() is taken to change only the lengths of timers, as it did for the least, the greatest and ${parts} evenly spaced values (first in ${randomIn}). Every order that those lengths allow counts.`,
+          `random() is taken to change only the lengths of timers, as it did for the least, the greatest and ${parts} evenly spaced values (first in ${randomIn}). The search includes every order that those lengths allow.`,
         ]
       : []),
     ...(alike.length > 0

@@ -24,7 +24,7 @@ export function algorithmSaving({ kind, algorithm }: DetailOf<"cluster">): KindS
   const ofFile = isAlgorithmFile(kind)
     ? {
         kind: `./${kind}`,
-        untried: `Keep the scenario beside ${kind}. It was not tried, because saving runs none of your code.`,
+        untried: `Keep the scenario beside ${kind}. The scenario was not tested, because saving runs none of your code.`,
       }
     : undefined;
   if (info === undefined) return ofFile;

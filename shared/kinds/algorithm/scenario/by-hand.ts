@@ -18,12 +18,15 @@ export const exactField = z
   })
   .optional()
   .describe(
-    "Makes a scenario by hand the same under every seed: starts, actions and flushes take no time, and `random()` comes from its field `seed`. A search writes it.",
+    "Makes a scenario by hand the same under every seed: starts, actions and flushes take no time, and `random()` comes from its field `seed`. A search writes this field into the scenarios that it saves.",
   );
 
 export const timerActions = {
   fire: z
-    .strictObject({ node: nodeId, timer: name.describe("The name under the file's timers.") })
+    .strictObject({
+      node: nodeId,
+      timer: name.describe("The timer's name, as listed under `timers` in the algorithm's file."),
+    })
     .describe("Lets time pass until the timer is due, and fires it. Needs `byHand`."),
 } as const;
 

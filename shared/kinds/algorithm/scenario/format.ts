@@ -33,14 +33,14 @@ const assumesField = z
   .strictObject({ maxDelay: z.number().min(1) })
   .optional()
   .describe(
-    "For a lesson that sets other timeouts than its algorithm has: the longest delay of a message that they allow, in milliseconds. A what-if names this bound, instead of the algorithm's `maxDelay`.",
+    "For a lesson that sets other timeouts than its algorithm has: the longest message delay that those timeouts allow, in milliseconds. A what-if names this bound, instead of the algorithm's `maxDelay`.",
   );
 
 const actions = {
   act: z
     .strictObject({
       ...caller,
-      action: name.describe("The name under the file's actions."),
+      action: name.describe("The action's name, as listed under `actions` in the algorithm's file."),
       value: z.json().optional().describe("Its argument."),
     })
     .describe("Runs an action of the algorithm on a node."),

@@ -27,7 +27,7 @@ export const programFormat = {
         maelstromRules: z
           .boolean()
           .optional()
-          .describe("True: judges by Maelstrom's rules, which ask for less evidence and pass more."),
+          .describe("True: judges by Maelstrom's rules, which require less evidence, so more runs pass."),
       })
       .describe(
         "The history is valid for the program's workload, every reply is well-formed, each kind of operation succeeds at least once, and each kind of partition stops a message.",

@@ -87,6 +87,9 @@ function* clientProblems(scenario: Scenario): Generator<Problem> {
     if (!client.startsWith("c"))
       yield { path: at, message: `programs recognise a client by its first letter "c": write "c-${client}"` };
     else if (own !== node)
-      yield { path: at, message: `the client "${client}" stays with ${own}: name another one for ${node}` };
+      yield {
+        path: at,
+        message: `the client "${client}" stays with ${own}: use another client name for ${node}`,
+      };
   }
 }

@@ -141,6 +141,6 @@ export function sparedWrites(record: RecordedRun, history: History): string[] {
   const spared = all.filter((f) => !certain.has(f) && !possible.has(f));
   if (spared.length === 0 || candidates.filter(({ length }) => length > 0).length < all.length) return [];
   return [
-    `No lost response was traced to ${listed(spared, "or")}, so a wrong retry there may not show: lose more responses, or name its request with "after".`,
+    `No lost response was traced to ${listed(spared, "or")}, so an unsafe retry there may go undetected: lose more responses, or name the operation's request with "after".`,
   ];
 }

@@ -19,7 +19,7 @@ const conditions = {
         node: z
           .union([nodeId, nodeIds])
           .optional()
-          .describe("This node has the role, or all of these. With count, only these are counted."),
+          .describe("The node or nodes that must have the role. With `count`, only these nodes are counted."),
         count: z.number().int().min(0).optional().describe("The exact number of nodes that have the role."),
       }),
     })

@@ -14,7 +14,7 @@ import { faultNeeds } from "../../../scenario/needs.ts";
 import { type Action, faultKinds, type Scenario, type ScenarioSource } from "../../../scenario/schema.ts";
 import { workloadOfModel, workloads } from "../../../workloads/all.ts";
 
-const noRules = `the lab does not touch single messages of real servers: use "cut", "link" or "reset"`;
+const noRules = `the lab cannot apply rules to individual messages of real servers: use "cut", "link" or "reset"`;
 const missingActions: Readonly<Record<string, string>> = {
   clock: `the lab cannot set the clock of a real server: leave "clock" out`,
   rule: noRules,

@@ -21,11 +21,11 @@ export function lossesBeyondTimes(faults: readonly FaultCase[]): string[] {
     if (lost.length <= times) return [];
     const fact = `The fault "${name}" lost ${lost.length} responses`;
     if (after !== undefined || !lost.some(isOfPossibleWrite))
-      return `${fact}, because "times" counts no refused request, and no later response on a connection that it has hit.`;
+      return `${fact}, because "times" does not count refused requests, or later responses on a connection that the fault has already hit.`;
     const writes = lost.filter((each) => isOfPossibleWrite(each) || isOfKnownWrite(each));
     const choices = requestsOf(writes).map((request) => `"after: ${request}"`);
     const advice = choices.length === 0 ? 'name the request with "after"' : `add ${listed(choices, "or")}`;
-    return `${fact}, because a possible write does not use up "times". To lose only ${times}, ${advice}.`;
+    return `${fact}, because a request that may or may not be a write does not count towards "times". To lose only ${times}, ${advice}.`;
   });
   return [...new Set(warnings)];
 }

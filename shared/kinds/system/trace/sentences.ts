@@ -43,7 +43,7 @@ function messageSentence(event: RecordedEvent, eventLog: EventLog): string {
   if (event.type === "lost")
     return `${what} from ${send.node} was never delivered to ${send.peer}: ${lossOf(event)}.`;
   if (event.type === "receive") {
-    const waited = isHeld(send) ? `, after it had held it for ${duration(event.at - send.at)}` : "";
+    const waited = isHeld(send) ? `, after holding it for ${duration(event.at - send.at)}` : "";
     return `The lab delivered ${what} from ${send.node} to ${event.node}${waited}.`;
   }
   const fate =
@@ -118,7 +118,7 @@ export function caveatOf({ type, name }: RecordedEvent): string | null {
   if (type === "send" || type === "receive")
     return "“Delivered” means that the lab has written the bytes to the server's socket. Nobody knows when the server read them.";
   if (name === "role")
-    return "A role is a sample of what the node believes. It changed at some time since the sample before, and two nodes may both believe that they lead.";
+    return "A role is a sample of what the node believes. The role changed at some time since the previous sample, and two nodes may both believe that they lead.";
   if (name === "log") return "A log line reaches the lab late, so its place on the lane proves no order.";
   return name === "request" || name === "reply"
     ? "A client is on the same side of a partition as the node at which it is located. Its own traffic has no arrows."

@@ -31,13 +31,19 @@ it.each(["etcd", "redis-sentinel", "postgres", "redis", "new"])("%s has none", a
 });
 
 it.each<[string, string, RegExp, string, RegExp]>([
-  ["an address that is used nowhere", "new", /.*args: .*\n/g, "", /^No node is told \{http\.advertise\}/],
+  [
+    "an address that is used nowhere",
+    "new",
+    /.*args: .*\n/g,
+    "",
+    /^No command or file contains \{http\.advertise\}/,
+  ],
   [
     "an address only in an unused list",
     "etcd",
     /.*--initial-(adv.*=|cluster).*\n/g,
     "",
-    /^No node is told \{peer/,
+    /^No command or file contains \{peer/,
   ],
   [
     "a forgotten flag",
@@ -58,7 +64,7 @@ it.each<[string, string, RegExp, string, RegExp]>([
     "new",
     /first\.http\.advertise/,
     "first.http.listen",
-    /^B is told \{http\.listen\} of A/,
+    /^A command or file of B contains \{http\.listen\} of A/,
   ],
 ])("warns of %s", async (_, system, old, changed, warning) => {
   expect(await warningsOf(system, old, changed)).toEqual([expect.stringMatching(warning)]);

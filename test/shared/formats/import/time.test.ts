@@ -133,18 +133,18 @@ describe.each(Object.entries(readers))("times in %s", (_, readTimes) => {
   ])("%j need no guess", (times, since) => expect(timesOf(times)).toMatchObject({ since, notes: [] }));
 
   it.each([
-    [["23:59:59", "00:00:01"], [0, 2_000], /line 2,.* of the next day/],
-    [["23:59:59", "b|00:00:01"], [0, 2_000], /line 2,.* of the next day/],
+    [["23:59:59", "00:00:01"], [0, 2_000], /line 2,.* in the next day/],
+    [["23:59:59", "b|00:00:01"], [0, 2_000], /line 2,.* in the next day/],
     [
       ["20:00:00", "09:00:00", "08:00:00 PM", "01:00:00"],
       [0, 13, 24, 29].map((hours) => hours * 3_600_000),
       /line 2, .* and 1 more/,
     ],
-    [["Dec 31 23:59:59", "Jan  1 00:00:01"], [0, 2_000], /line 2,.* of the next year/],
+    [["Dec 31 23:59:59", "Jan  1 00:00:01"], [0, 2_000], /line 2,.* in the next year/],
     [
       ["01/02/2025 12:00:00", "01/02/2025 12:00:05"],
       [0, 5_000],
-      /line 1,.* 01\/02\/2025 was read with the month first, but may begin with the day: to decide it/,
+      /line 1,.* 01\/02\/2025 was read with the month first, but may begin with the day: to remove the ambiguity/,
     ],
     [["01/02/2025 23:59:59", "02/02/2025 00:00:01"], [0, 2_000], /was read with the day first/],
     [["25/01/30 23:59:59", "25/01/31 00:00:01"], [0, 2_000], /was read with the year first/],

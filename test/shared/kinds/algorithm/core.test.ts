@@ -146,7 +146,10 @@ it.each<[string, (node: AnyNode) => unknown, object?]>([
   ["C is not a neighbour of A", ({ send }) => send("C", "PING", {}), { neighbours: "ring" }],
   ['The message "PINK" has no handler: did you mean "PING"?', ({ send }) => send("B", "PINK", {})],
   ['The timer "wake" has no handler: add one under "timers"', ({ after }) => after(1, "wake")],
-  ["after() needs milliseconds from 0 and then a timer, not -1", ({ after }) => after(-1, "ring")],
+  [
+    "after() needs a delay of 0 or more milliseconds and then a timer's name, not -1",
+    ({ after }) => after(-1, "ring"),
+  ],
   [
     "the body of PING must be an object, such as {} or { value: 1 }",
     ({ send }) => send("B", "PING", 1 as never),

@@ -86,7 +86,10 @@ it.each([
     /^a.ts:5: This value is read-only/,
   ],
   ["start({ peers }) {\npeers.pop() }", /^a.ts:5: This value is read-only: change a copy/],
-  ["start({ disk }) { disk.n = 1 }", /^a.ts:4: The disk has changed, but the file has none: add disk/],
+  [
+    "start({ disk }) { disk.n = 1 }",
+    /^a.ts:4: The disk has changed, but the algorithm declares no disk: add disk/,
+  ],
   ['timers: { t() {} }, start({ after }) {\nafter(1, "t", 2) }', /^a.ts:5: A timer carries no value/],
   ['start({ send }) {\n\nsend("C", "X", {}) }, on: { X() {} }', /^a.ts:6: There is no node "C"/],
   [

@@ -20,7 +20,7 @@ it.each([
   [adding("format: 2\nnews: 1"), "6: the file has format 2: it needs a newer Lightcone."],
   [adding("drivr: ./d.mjs"), '6: "drivr" is not a field of the system file: did you mean "driver"?'],
   [head, '1: "processes" is missing in the system file.'],
-  [`${head}processes: {}`, 'is never told the port "peer": put {peer.listen} or'],
+  [`${head}processes: {}`, 'no command or file passes the port "peer" to the server: put {peer.listen} or'],
   [
     adding("").replace("tcp }", "tcp }, bus: { follows: { port: peer, by: 1 } }"),
     '4: only one of "bus" and "peer" has "between-nodes"',
@@ -94,7 +94,7 @@ it.each([
   ],
   [
     adding("setup: [{ run: [x], needs: [first] }]"),
-    "6: a node listens only after its set-up, so this never ends (A needs A): add except: [first]",
+    "6: a node listens only after its set-up, so the set-up would wait forever (A needs A): add except: [first]",
   ],
   [adding("log: { show: 'a(' }"), '6: "show" is not a regular expression (unterminated group)'],
   ...["../a", "/etc/a", "a/../../b", "{here}/a", "C:\\a"].map((path) => [

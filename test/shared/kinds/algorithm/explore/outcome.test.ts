@@ -148,7 +148,9 @@ it("does not hold when only one order of the starts breaks a property", () => {
     }),
   );
   expect(outcomes.map(({ verdict }) => verdict).sort()).toEqual(["unknown", "violated"]);
-  expect(outcomes.flatMap(({ sentences }) => sentences).join()).toContain("another order of the starts");
+  expect(outcomes.flatMap(({ sentences }) => sentences).join()).toContain(
+    "the nodes to start in another order",
+  );
 });
 
 it.each(["v1", "v2"])("does not swap the value %s, which another action gets by itself", (value) => {
@@ -201,7 +203,7 @@ it("claims only the bounds that it has finished, when wider ones have too many s
     bounds: { timeouts: 1 },
     other: { bounds: { timeouts: 2 } },
   });
-  expect(outcome.sentences.join("\n")).toContain("2 timeouts and 0 crashes it was not finished");
+  expect(outcome.sentences.join("\n")).toContain("2 timeouts and 0 crashes the search was not finished");
 });
 
 const once = { inputs: { add: { nodes: ["B"], times: 1 } } };

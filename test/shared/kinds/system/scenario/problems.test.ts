@@ -9,7 +9,7 @@ it.each([
   ["steps: [{ do: { kill: D } }]", {}, "there is no such node"],
   ["steps: [{ do: { delete: { node: A, key: k } } }]", {}, 'tiny has no operation "delete": it has put, get'],
   ["steps: [{ do: { call: { node: A, request: { kind: reed } } } }]", {}, 'no operation "reed"'],
-  ["steps: [{ do: { rule: { do: drop } } }]", {}, "does not touch single messages"],
+  ["steps: [{ do: { rule: { do: drop } } }]", {}, "cannot apply rules to individual messages"],
   ["steps: [{ do: { clock: { node: A, offset: 1s } } }]", {}, "cannot set the clock"],
   ["steps: [{ do: { link: { loss: 0.1 } } }]", {}, '"loss" is for UDP'],
   ["network: { reorder: 0.1 }", {}, '"reorder" is for UDP'],

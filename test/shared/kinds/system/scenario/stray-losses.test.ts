@@ -23,14 +23,14 @@ function played(loss: Detail, ...answers: string[]) {
 
 it("says that more answers were lost than `times`, and names each `after` that bounds them", () => {
   expect(lossesBeyondTimes(played({ times: 1 }, "EVAL unknown", "INCR write").faults)).toEqual([
-    'The fault "lose the next response after a write" lost 2 responses, because a possible write does not use up "times". To lose only 1, add "after: EVAL" or "after: INCR".',
+    'The fault "lose the next response after a write" lost 2 responses, because a request that may or may not be a write does not count towards "times". To lose only 1, add "after: EVAL" or "after: INCR".',
   ]);
 });
 
 it("advises no `after` where the loss has one", () => {
   const { faults } = played({ times: 1, after: "EVALSHA" }, "EVALSHA refused", "EVALSHA unknown");
   expect(lossesBeyondTimes(faults)).toEqual([
-    expect.stringMatching(/lost 2 responses, .* no refused request/),
+    expect.stringMatching(/lost 2 responses, .* does not count refused requests/),
   ]);
 });
 

@@ -147,7 +147,7 @@ describe("why, for real servers", () => {
     expect(sentences.filter((sentence) => /receiv|arriv|clock/.test(sentence))).toEqual([]);
     expect(sentences).toContain("C reported the role “leader”. By the latest samples, so did A.");
     expect(sentences.join("\n")).toMatch(
-      /The lab delivered “APPEND” \(50 B\) from A to B, after it had held it for 1/,
+      /The lab delivered “APPEND” \(50 B\) from A to B, after holding it for 1/,
     );
   });
 });
