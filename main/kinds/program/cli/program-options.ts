@@ -33,7 +33,7 @@ export const nodeCountOption = (): Option =>
   );
 
 export const topologyOption = (): Option =>
-  new Option("--topology <name>", "the neighbours that broadcast suggests")
+  new Option("--topology <name>", "the topology that the broadcast workload sends to the nodes")
     .choices(topologyNames)
     .default("grid");
 
