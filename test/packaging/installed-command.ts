@@ -40,7 +40,7 @@ export class InstalledCommand {
         });
         void ended.then(() => reject(new Error(`"${line}" has ended:\n${output()}`)));
       });
-      assert.match(output(), /^[1-9]\d* nodes? (are|is) running\. Sessions/m);
+      assert.match(output(), /^[1-9]\d* nodes? (are|is) running\. Recordings/m);
       assert.match(await (await fetch(address)).text(), /id="lab"/);
       await use?.();
     } finally {

@@ -163,14 +163,17 @@ describe("recordings in the window", () => {
     await live.waitFor();
   });
 
-  it("says that a file is no session", async () => {
+  it("says that a file is not a recording", async () => {
     await real.goTo("Recordings");
     const chooser = page.waitForEvent("filechooser");
     await button("Import…").click();
     await (
       await chooser
     ).setFiles({ name: "holiday.lightcone", mimeType: "image/png", buffer: Buffer.from("no session") });
-    await page.locator('[data-state="open"] >> text=/session/').first().waitFor();
+    await page
+      .locator('[data-state="open"] >> text=holiday.lightcone cannot be opened as a recording')
+      .first()
+      .waitFor();
     expect(await page.getByText("Saved recording").count()).toBe(0);
   });
 

@@ -57,6 +57,8 @@ const lasting = (durationMs: number | null): RunFigures => {
   return { ...plain, intervals: [{ ...plain.intervals[0]!, durationMs }] };
 };
 
+const titleOf = (...lengths: (number | null)[]) => tableOf(lengths.map(lasting)).sections[0]!.title;
+
 const seeds = (...failed: number[]) => failed.map((count) => run(["B killed", count]));
 
 describe("the table of an experiment", () => {
@@ -109,7 +111,6 @@ Whole run
   });
 
   it("gives the length of a fault over all runs", () => {
-    const titleOf = (...lengths: (number | null)[]) => tableOf(lengths.map(lasting)).sections[0]!.title;
     expect(titleOf(4_498, 4_503)).toBe("During “cut” (for 4.5 s)");
     expect(titleOf(4_500, 6_000, null)).toBe("During “cut” (for 4.5 to 6 s, or until the end)");
   });

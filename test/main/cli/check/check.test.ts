@@ -77,7 +77,7 @@ describe("lightcone check", () => {
   Process 1 read 2 from x (line 5) before it read 1 from x (line 7).
   By monotonic reads, process 1 must read "write 2 to x" or something newer, yet it read what came before.
 
-These are the steps that name x in the time of the violation. * marks the contradiction.
+These are the steps that name x during the violation. * marks the contradiction.
   0.000001 s  process 0  write 1 to x (line 1) ⇒ ok
   0.000003 s  process 0  write 2 to x (line 3) ⇒ ok
   0.000005 s  process 1  read x (line 5) ⇒ 2

@@ -127,7 +127,11 @@ describe("lightcone export", () => {
 
   it("writes the diagram of a lesson for a part or for --diagram, as a PNG with its resolution", () => {
     expect(lightcone("export tiny.yaml --node A --output part.svg")).toEqual(done);
-    expect(read("part.svg").toString()).toContain("Only a part of the recording");
+    // Each line of the caption is an element of its own.
+    const svg = read("part.svg").toString();
+    expect(svg.replaceAll(/(?:\s*<[^>]*>)+/g, " ")).toContain(
+      "Only a part of the recording is shown: the steps and messages of A.",
+    );
     expect(lightcone("export tiny.yaml --diagram --width 3in --output whole.png")).toEqual(done);
     const png = read("whole.png");
     const chunk = png.subarray(png.indexOf("pHYs"));

@@ -106,7 +106,7 @@ it.each([
     shop("12:00:00 A", "12:05:00 B"),
     entry({ bank: 1, shop: 1 }, "Got B"),
     [[], ...both("B")],
-    "the last one",
+    "the last execution that has none of the file's hosts",
   ],
 ])("warns of a guess when the runs %s", (_, one, other, arrows, words) => {
   const found = pairsOf(one, other);

@@ -19,7 +19,10 @@ test("siblings that begin alike keep what differs, and the earliest of many are 
 
 test("a long span scrolls, and can be read all along", () => {
   let scene = sceneWith(long, { view: { kind: "span", from: 0, to: Infinity } });
-  expect(scene.beyond).toEqual({ earlier: null, later: expect.stringMatching(/^faults and \d requests$/) });
+  expect(scene.beyond).toEqual({
+    earlier: null,
+    later: expect.stringMatching(/^later faults and \d requests$/),
+  });
   for (let step = 0; step < 60; step++) {
     expect(flawsOf(scene, noSubject)).toEqual([]);
     scene = sceneWith(long, { view: moved(long, scene.sight, scene.room, { by: 70 }) });

@@ -174,7 +174,7 @@ describe("completeness", () => {
       verdict: "invalid",
       summary: `${observer} did not notice that B was down.`,
     });
-    expect(found.counterExample!.why[1]).toContain(`for ${status} (since`);
+    expect(found.counterExample!.why[1]).toContain(`still saw B as ${status} (since`);
     expect(found.counterExample!.events.map(({ node }) => node)).toEqual(["lab", observer]);
   });
 });
