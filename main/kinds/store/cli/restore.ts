@@ -18,7 +18,7 @@ export function restoreCommand(): Command {
     .argument("<snapshot>", "a snapshot file, as lightcone snapshot --out writes it")
     .argument("<data-dir>", "a new directory, or an empty one")
     .option("--node-id <id>", "id of the restored node (default: the node of the snapshot)", nodeId)
-    .option("--cluster <name>", "name of its cluster (default: the cluster of the snapshot)")
+    .option("--cluster <name>", "name of its cluster (default: that of the snapshot)")
     .option("--force", "move the directory's existing contents aside")
     .addHelpText("after", helpText)
     .action(async (file: string, dataDir: string, { nodeId: node, cluster, force }: RestoreFlags) => {
