@@ -55,7 +55,13 @@ function Ending({ deck }: { readonly deck: Deck }) {
   const again = () => (path === null ? useSlides.setState(atStart) : void playLesson(path.lessons[0]!));
   return (
     <section className={styles["ending"]} aria-label="The end">
-      <p>{path !== null ? "End of the path" : lesson !== null ? "End of the lesson" : "End of the slides"}</p>
+      <p>
+        {path !== null
+          ? "End of the lecture plan"
+          : lesson !== null
+            ? "End of the lesson"
+            : "End of the slides"}
+      </p>
       <h2>{path === null ? deck.title : (path.title ?? `${path.lessons.length} lessons`)}</h2>
       {origin !== null && <span>{origin}</span>}
       <div>

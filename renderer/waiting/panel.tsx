@@ -18,7 +18,7 @@ export function WaitingPanel({ views }: { readonly views: readonly View[] }) {
   const map = views.find(({ id }) => id === "cluster");
   const status = (
     <p className={styles["status"]}>
-      {count > 0 && <b>{count}</b>}
+      {count > 0 && <b>{count} waiting</b>}
       <TimeStatus />
     </p>
   );

@@ -127,7 +127,8 @@ function CopyStatus({ copy, isOwner }: { readonly copy: Copy; readonly isOwner: 
     return (
       <span className={styles[isOwner ? "behind" : "quiet"]}>
         {isOwner && <TriangleAlert aria-hidden className={styles["icon"]} />}
-        {isOwner ? "behind, lacks" : "lacks"} {missing.join(" and ")}
+        {isOwner ? "behind, lacks" : "lacks"}{" "}
+        <span className={styles["missing"]}>{missing.join(" and ")}</span>
       </span>
     );
   if (versions.length > 1)
