@@ -53,7 +53,7 @@ async function captionOf(page: Page, step: Step): Promise<Buffer> {
 export const animation: Scene = {
   pictures: ["lab"],
   flags: ["--pace=slow"],
-  size: [1280, 820],
+  size: [1280, 850],
   async play({ page, lab, save }) {
     const frames: Frame[] = [];
     const hold = async (step: Step, seconds: number) => {
@@ -83,6 +83,10 @@ export const animation: Scene = {
     await sees("Repair: cart to nodes 1, 2, 5");
     await sees(/Repaired by/);
     await pictureOf(page).getByText("in flight").first().waitFor({ state: "detached" });
+    await page
+      .getByText(/holds? (a hint|hints)/)
+      .first()
+      .waitFor({ state: "detached" });
     await hold("Repair", 5);
 
     save("lab", animated(frames, steps.indexOf("Conflict")));

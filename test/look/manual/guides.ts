@@ -25,7 +25,7 @@ export const exportDialog: Scene = {
 export const restart: Scene = {
   pictures: ["restart"],
   flags: ["--pace=real"],
-  size: [1280, 820],
+  size: [1280, 850],
   async play({ page, lab, take }) {
     await lab.call("data.put", { node: "node-1", key: "cart", value: "bread", w: 3 });
     await lab.call("node.kill", { node: "node-2" });

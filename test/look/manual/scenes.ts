@@ -24,7 +24,7 @@ import {
 } from "../../renderer/kinds/algorithm/place/by-hand.ts";
 import { command, enlarge, goTo, openView } from "../../renderer/shell/ways.ts";
 import { goOnTo, nextSlide, slideIn } from "../../renderer/slides/ways.ts";
-import { labelOf, pictureOf, writeOnBothSides } from "../../renderer/timeline/story/by-hand.ts";
+import { cutOffTwo, labelOf, pictureOf, write, writeOf } from "../../renderer/timeline/story/by-hand.ts";
 import { dropFile } from "../../renderer/transfer/ways.ts";
 import {
   beginFirstDemonstration,
@@ -67,10 +67,15 @@ const firstBlockOf = (page: string): string => codeBlocks(guideText(page))[0]!.t
 const partition: Scene = {
   pictures: ["window", "timeline", "ring", "conflicts"],
   flags: ["--pace=slow"],
-  size: [1280, 820],
+  size: [1280, 850],
   async play({ page, lab, take }) {
     await writeOtherKeys({ page, lab });
-    await writeOnBothSides(page);
+    await write(page, "node-1", "bread");
+    await cutOffTwo(page);
+    await write(page, "node-1", "milk");
+    await write(page, "node-5", "eggs");
+    await writeOf(page, "milk").click();
+    await writeOf(page, "eggs").click({ modifiers: ["Shift"] });
     await page.mouse.move(0, 0);
     await sees(page, "Two concurrent writes");
     await take("window");
@@ -86,7 +91,7 @@ const partition: Scene = {
 const outline: Scene = {
   pictures: ["outline"],
   flags: ["--pace=slow"],
-  size: [1366, 800],
+  size: [1540, 800],
   async play({ page, lab, take }) {
     const node = "node-1";
     await lab.call("data.put", { node, key: "cart", value: "bread", w: 3 });
@@ -107,7 +112,7 @@ const outline: Scene = {
 const requests: Scene = {
   pictures: ["requests"],
   flags: ["--pace=real"],
-  size: [1366, 700],
+  size: [1366, 746],
   async play({ page, lab, take }) {
     const groups = [
       ["node-1", "node-2", "node-3"],
@@ -428,7 +433,7 @@ const programInLab: Scene = {
     "--topology=line",
     "--latency=300",
   ],
-  size: [1280, 760],
+  size: [1440, 760],
   async play({ page, lab, take }) {
     const ask = (node: string, kind: string) => lab.call("node.call", { node, request: { kind } });
     await lab.call("partition.make", { kind: "isolate", node: "n2" });
@@ -457,7 +462,8 @@ const systemLab: Scene = {
     await page.waitForTimeout(2_000);
     await put("B", "eggs");
     await lab.call("data.get", { node: "A", key: "cart" });
-    await part(page, "requests").getByText("get cart").waitFor();
+    for (const name of ["requests", "inspector"])
+      await part(page, name).getByText("get cart").first().waitFor();
     await take("system-lab");
   },
 };
@@ -475,7 +481,7 @@ const byHand: Scene = {
 
 const proof: Scene = {
   pictures: ["maelstrom-proof"],
-  size: [1240, 860],
+  size: [1240, 1000],
   async play({ page, take }) {
     await dropFile(page, "session.lightcone", lostValueFile("session.lightcone"));
     await page.getByRole("list", { name: "Steps" }).waitFor();
