@@ -175,9 +175,18 @@ export const nodeEvents = {
     digest: optional(text),
     /** The name that the client gave, if any. */
     client: optional(text),
-    /** It belongs to a lab's background load. */
+    /** It belongs to a lab's background load, or to a load with a configured client. */
     load: mark,
+    /** Of a configured client: the `id` of its "client-request", a dot, and the number of the attempt. */
+    attempt: optional(text),
+    /** How long it waited in the node's request queue, if it did. */
+    queuedMs: optional(number),
   },
+  /**
+   * op internal, on a node with a capacity: the `longest` length of its request queue in the last second, and the number
+   * of requests that it `rejected`. It is recorded only if a request had to wait or was rejected.
+   */
+  queue: { longest: number, rejected: number },
   /** op put, get, delete: the reply left. */
   reply: {
     ok: boolean,
@@ -444,8 +453,15 @@ export const labEvents = {
   "end-rule": { name: text },
   /** The node's wall clock is wrong by `offset` ms from now on, and by `drift` millionths more. */
   clock: { node: text, offset: number, drift: number },
-  /** The background load was started, stopped or changed. With `to`, paused and dead nodes get requests too. */
-  load: { running: boolean, opsPerSecond: number, to: optional(oneOf("all")) },
+  /** The background load was started, stopped or changed. With `to`, paused and dead nodes get requests too. `clientSettings` are those of a configured client. */
+  load: {
+    running: boolean,
+    opsPerSecond: number,
+    to: optional(oneOf("all")),
+    clientSettings: optional(jsonObject),
+  },
+  /** From now on each node admits `rate` client requests a second, and at most `queue` wait. Without them, there is no limit. */
+  capacity: { rate: optional(number), queue: optional(number) },
   /**
    * A load to all nodes skipped `count` requests, because too many were in flight. Recorded at most once a second, and
    * when the load ends.
@@ -518,6 +534,29 @@ export const labEvents = {
     /** It certainly had no effect. */
     definite: optional(boolean),
   },
+  /**
+   * A request of a configured client has ended, `ms` after it began. Each of its `attempts` went to a `node` `afterMs`
+   * after that beginning, and took `ms`. A failed one has an `error`. It is `abandoned` if the client's timeout ended it,
+   * and `unknown` if it is a write that may still take effect. The request has succeeded if its last attempt has.
+   */
+  "client-request": {
+    id: text,
+    op: text,
+    key: text,
+    value: optional(text),
+    consistency: optional(text),
+    ms: number,
+    attempts: list(
+      object({
+        node: text,
+        afterMs: number,
+        ms: number,
+        error: optional(text),
+        abandoned: mark,
+        unknown: mark,
+      }),
+    ),
+  },
   /** The successful requests to real nodes since the last such event: when each was sent, and how long its client waited. */
   "client-times": { answers: list(object({ request: text, sentAt: number, ms: number })) },
   /** The lab is about to write these keys itself. `text` says what for. */
@@ -571,6 +610,7 @@ export const labNotes = [
   "request-sent",
   "request-failed",
   "request-ended",
+  "client-request",
   "client-times",
   "demonstration",
   "load-skipped",

@@ -8,6 +8,8 @@
 import { isList } from "../checks/value.ts";
 import type { Draw } from "../draw.ts";
 import type { Json } from "../events/event.ts";
+import type { ClientSettings } from "../overload/client-settings.ts";
+import { lowerBound } from "../trace/event-log.ts";
 import type { DataType, Generator } from "./types.ts";
 
 /** The type of each operation of a mix. */
@@ -28,11 +30,22 @@ export interface Mix {
   readonly prefixes: readonly string[];
   /** What follows each prefix: these names, or so many numbers from 1. */
   readonly keys: number | readonly string[];
+  readonly client?: Pick<ClientSettings, "keys"> | undefined;
+}
+
+/** Draws a rank from 0, where rank n has the weight 1 / (n + 1). */
+function zipfian(count: number, draw: Draw): () => number {
+  let total = 0;
+  const sums = Array.from({ length: count }, (_, rank) => (total += 1 / (rank + 1)));
+  return () => {
+    const wanted = (draw.below(2 ** 32) / 2 ** 32) * total;
+    return lowerBound(sums, (sum) => sum <= wanted);
+  };
 }
 
 /** `nextValue` returns the text of a write, and `nextElement` what is added to the set: by default 1, 2, 3 and so on. */
 export function mixGenerator(
-  { mix, prefixes, keys }: Mix,
+  { mix, prefixes, keys, client: settings }: Mix,
   draw: Draw,
   nextValue: (client: number) => string,
   nextElement?: () => number,
@@ -42,12 +55,17 @@ export function mixGenerator(
   const latest = new Map<string | null, Json>();
   // Each name is made once, because a Map finds the same string faster than an equal one.
   const keyNames = new Map(prefixes.map((prefix) => [prefix, [] as string[]]));
+  const nextRank = settings?.keys === "zipfian" ? zipfian(prefixes.length * count, draw) : undefined;
   let added = 0;
   return {
     next(client) {
       const name = draw.weighted(mix as Record<MixName, number>);
-      const prefix = prefixes.length === 1 ? prefixes[0]! : draw.one(prefixes);
-      const index = draw.below(count);
+      const rank = nextRank?.();
+      const prefix =
+        rank === undefined && prefixes.length > 1
+          ? draw.one(prefixes)
+          : prefixes[(rank ?? 0) % prefixes.length]!;
+      const index = rank === undefined ? draw.below(count) : Math.floor(rank / prefixes.length);
       const key = (keyNames.get(prefix)![index] ??= `${prefix}${names[index] ?? index + 1}`);
       const type = mixTypes[name];
       switch (name) {
