@@ -5,6 +5,9 @@
  * The write begins with the first attempt that may have reached the store, and it returns with the first
  * acknowledgement. If each attempt counted as its own write, a store that rightly carried it out once would be accused:
  * a client writes red, then blue, then repeats red (which writes nothing), and a read returns blue.
+ *
+ * Where the store does not promise that (`mayRepeat`), the merged write stays, because the acknowledgement may be that of an
+ * earlier attempt. Each other attempt with an unknown outcome is then also a write of its own, at any later time.
  */
 import { asked } from "../describe.ts";
 import { takesCondition } from "../functions.ts";
@@ -70,17 +73,29 @@ const firstAnswered = (attempts: readonly Operation[]): Operation | null =>
 
 /** An attempt with another answer than the first stays an operation of its own. Returns `history` if nothing is merged. */
 export function oneWritePerToken(history: History): History {
-  const merged = new Map<Operation, Operation | null>();
+  const merged = new Map<Operation, History>();
   for (const all of attemptsIn(history)) {
     const answered = firstAnswered(all);
     const attempts = answered === null ? all : all.filter((attempt) => !answerDifferently(attempt, answered));
     if (attempts.length < 2) continue;
-    for (const attempt of attempts) merged.set(attempt, null);
-    merged.set(attempts[0]!, asOne(attempts, answered, history));
+    const [first, ...others] = attempts as readonly [Operation, ...Operation[]];
+    for (const attempt of others) merged.set(attempt, mayRepeat(attempt) ? [alone(attempt, attempt.id)] : []);
+    // The merged write has the id of the first attempt, so the id of the answered one is free.
+    const again = answered !== null && mayRepeat(first) ? [alone(first, answered.id)] : [];
+    merged.set(first, [asOne(attempts, answered, history), ...again]);
   }
   if (merged.size === 0) return history;
-  return history.flatMap((operation) => (merged.has(operation) ? (merged.get(operation) ?? []) : operation));
+  return history.flatMap((operation) => merged.get(operation) ?? operation);
 }
+
+const mayRepeat = (attempt: Operation): boolean =>
+  attempt.mayRepeat === true && attempt.outcome === "unknown";
+
+const alone = ({ token: _, ...attempt }: Operation, id: number): Operation => ({
+  ...attempt,
+  id,
+  process: `${attempt.process} (attempt ${attempt.id})`,
+});
 
 /** `attempts` must be in the order of invocation. */
 function asOne(attempts: readonly Operation[], answered: Operation | null, history: History): Operation {

@@ -38,6 +38,7 @@ export interface HistoryLine {
   readonly clientName?: string;
   readonly isFinal?: boolean;
   readonly token?: string;
+  readonly mayRepeat?: boolean;
   readonly if?: Condition;
   readonly error?: string;
   /** The text of the error. It is only shown, so any other form of this field is ignored. */
@@ -152,6 +153,7 @@ export const rareFields = new Map<string, (line: Line, value: Value) => void>([
   // The final polls of Maelstrom's logs follow an assign that seeks to the beginning.
   ["seek-to-beginning?", (line, value) => markFinal(line, "seek-to-beginning?", value)],
   ["token", (line, value) => (line.token = tokenIn(line, value))],
+  ["may-repeat?", (line, value) => (line.mayRepeat = flagIn("may-repeat?", value))],
   ["if", (line, value) => (line.if = conditionOf(line, value))],
   ["version", (line, value) => (line.version = versionIn(line, value))],
   ["error", takeError],
@@ -182,9 +184,13 @@ function nameIn(field: string, value: Value): string {
   throw new UnusableField(field, "must be a string or a number");
 }
 
-function markFinal(line: Line, field: string, value: Value): void {
+function flagIn(field: string, value: Value): boolean {
   if (typeof value !== "boolean") throw new UnusableField(field, "must be true or false");
-  if (!value) return;
+  return value;
+}
+
+function markFinal(line: Line, field: string, value: Value): void {
+  if (!flagIn(field, value)) return;
   if (isUpdating(line.f) || line.f === "delete" || line.f === "inc")
     throw new UnusableField(field, `marks a read, so remove it from this ${line.f}`);
   line.isFinal = true;

@@ -143,6 +143,7 @@ function lineOf({ type, operation }: Written, index: number) {
     ...(time !== null && { time }),
     index,
     ...(isInvoke && token !== undefined && { token }),
+    ...(isInvoke && operation.mayRepeat && { "may-repeat?": true }),
     ...(isInvoke && typeof operation.if === "object" && { if: operation.if }),
     ...(!isInvoke && error !== undefined && { error }),
     ...(!isInvoke && reason !== undefined && { reason }),

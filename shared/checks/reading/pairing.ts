@@ -173,6 +173,7 @@ export class Pairing {
     };
     if (isFinal === true) operation.isFinal = true;
     if (token !== undefined) operation.token = token;
+    if (invocation.mayRepeat === true) operation.mayRepeat = true;
     if (invocation.if !== undefined) operation.if = invocation.if;
     if (node !== undefined) operation.node = node;
     if (events !== undefined) operation.events = events;

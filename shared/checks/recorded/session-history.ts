@@ -200,7 +200,14 @@ function operationOf(
   repeated: ReadonlySet<string>,
 ): Operation {
   const outcome = outcomeOf(reply);
-  const token = dot !== null && repeated.has(dot) ? dot : (detailOf(request, "request").token ?? null);
+  const { token: named = null, attempt, consistency } = detailOf(request, "request");
+  // The attempts of a retrying client are one write only where a node has recognised the retry.
+  const token =
+    dot !== null && repeated.has(dot)
+      ? dot
+      : attempt === undefined || consistency === "strong"
+        ? named
+        : null;
   const values = valuesIn(reply) ?? [];
   const { servedBy } = detailOf(reply, "reply");
   return {
