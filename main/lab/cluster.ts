@@ -19,7 +19,7 @@ import { refusalsOf } from "../../shared/lab/needs.ts";
 import { Pacer } from "../../shared/lab/pacer.ts";
 import { RuleTable } from "../../shared/lab/network/rule-table.ts";
 import { ContextCheck } from "../../shared/lab/contexts.ts";
-import { loadDetail } from "../../shared/lab/load.ts";
+import { loadEvent } from "../../shared/lab/load.ts";
 import { Tempo } from "../../shared/lab/tempo.ts";
 import { UndoStack } from "../../shared/lab/undo.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
@@ -180,6 +180,7 @@ export class Cluster implements LabCluster {
       opsPerSecond: options.opsPerSecond,
       loadTo: options.loadTo,
       pacer: this.#pacer,
+      limit: (capacity) => this.supervisor.setCapacity(capacity),
       hand: this.hand,
       recorder: this.recorder,
       supervisor: this.supervisor,
@@ -248,6 +249,7 @@ export class Cluster implements LabCluster {
       links: this.#links.list(),
       partition: this.#links.partition,
       load: this.tempo.load,
+      ...(this.tempo.capacity !== null && { capacity: this.tempo.capacity }),
       ...(this.hand !== null && { byHand: this.hand.state }),
       session: this.recorder.file.info(),
       ...this.undo.describe(),
@@ -290,7 +292,8 @@ export class Cluster implements LabCluster {
     if (partition !== null) this.recorder.lab("partition", partition);
     if (this.#beat !== null && this.tempo.pace === "slow") this.recorder.lab("pace", { pace: "slow" });
     if (this.hand?.isOn === true) this.recorder.lab("hand-mode", { on: true });
-    if (this.tempo.load.running) this.recorder.lab("load", loadDetail(this.tempo.load));
+    if (this.tempo.load.running) this.recorder.lab("load", loadEvent(this.tempo.load));
+    if (this.tempo.capacity !== null) this.recorder.lab("capacity", { ...this.tempo.capacity });
   }
 
   #introduceNode({ id: node, address, pid, life, clockStore, status, clockOffsetMs }: NodeState): void {

@@ -7,6 +7,7 @@ import { z } from "zod";
 import { LabError } from "../../shared/contract/errors.ts";
 import { NoAnswer, refusalOf } from "../../shared/lab/answers.ts";
 import type { DataRequest } from "../../shared/lab/types.ts";
+import type { Attempt } from "../../shared/overload/retrying.ts";
 import { parseJson } from "../../shared/text/json.ts";
 import { CallError, type NodeClient, type NodeRequest } from "../http/node-client.ts";
 import { answerMsFor } from "../../shared/lab/pacer.ts";
@@ -27,6 +28,8 @@ export interface HttpRequest {
   readonly headers?: Readonly<Record<string, string>>;
   /** Marks it in the recording as a request of the background load. */
   readonly isLoad?: boolean | undefined;
+  /** Of the retrying client. Its timeout replaces `answerMs`. */
+  readonly attempt?: Attempt | undefined;
   /** How long to wait for the answer. */
   readonly answerMs?: number;
 }
@@ -66,9 +69,11 @@ export async function httpRequest(
   const headers = {
     ...(body !== undefined && { "Content-Type": "application/json" }),
     ...(request.isLoad === true && { "X-Lightcone-Load": "1" }),
+    ...(request.attempt && { "X-Lightcone-Attempt": request.attempt.id }),
     ...request.headers,
   };
-  const { method, path, answerMs = answerMsFor() } = request;
+  const { method, path } = request;
+  const answerMs = request.attempt?.timeoutMs ?? request.answerMs ?? answerMsFor();
   const answer = await target.client
     .request({ method, path, headers, body, timeoutMs: answerMs, after: target.after, agent: agent ?? false })
     .catch((error: unknown) =>
@@ -119,12 +124,14 @@ export const dataRequest = ({
   value,
   isLoad,
   client,
-}: Pick<DataRequest, "op" | "key" | "value" | "isLoad" | "client">): HttpRequest => ({
+  attempt,
+}: Pick<DataRequest, "op" | "key" | "value" | "isLoad" | "client" | "attempt">): HttpRequest => ({
   method: methods[op],
   path: `/api/v1/data/${encodeURIComponent(key)}`,
   ...(op === "put" && { body: { value } }),
   ...(client !== undefined && { headers: { "X-Lightcone-Client": encodeURIComponent(client) } }),
   isLoad,
+  ...(attempt && { attempt }),
 });
 
 /** Throws LabError when the body is a refusal, or anything else that does not fit the schema. */

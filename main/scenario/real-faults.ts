@@ -49,6 +49,8 @@ export async function carryOut(cluster: Cluster, disks: RealDisks, action: Fault
       return cluster.backend.act(action, cluster);
     case "pace":
       return cluster.tempo.setPace(action.value === "real" ? "real" : "slow");
+    case "capacity":
+      return cluster.tempo.setCapacity(action.value === "off" ? null : action.value);
     case "note":
       return recorder.lab("note", { text: action.value });
     default:

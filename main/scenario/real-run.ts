@@ -335,6 +335,9 @@ class Player {
         this.#options.onProgress?.({ step: step.number, of: step.of, words: step.words });
         break;
       }
+      case "request":
+        this.#world.recordRequest(output.request);
+        break;
       case "played":
         this.#options.stepSource?.played(output.number, output.answer);
         break;

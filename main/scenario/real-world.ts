@@ -22,10 +22,11 @@ import { Sessions } from "../sessions/sessions.ts";
 import type { ClusterSettings } from "../lab/processes/supervisor.ts";
 import { RealDisks } from "./real-disks.ts";
 import { carryOut } from "./real-faults.ts";
-import { failed, harmless } from "../../shared/scenario/client-answers.ts";
+import type { RequestRecord } from "../../shared/overload/retrying.ts";
+import { failed } from "../../shared/scenario/client-answers.ts";
 import type { NodeBackend } from "../lab/backend.ts";
 import type { KindRun } from "./kind-run.ts";
-import { type CallEnding, callNote } from "../../shared/scenario/call-notes.ts";
+import { asSeenByClient, type CallEnding, callNote } from "../../shared/scenario/call-notes.ts";
 import { NoAnswer } from "../../shared/lab/answers.ts";
 import { recordedConditions } from "../../shared/scenario/recorded-conditions.ts";
 import { afterAwake } from "../standstill.ts";
@@ -143,7 +144,7 @@ export class RealWorld {
     const { supervisor, backend, recorder } = this.#cluster;
     const sentAt = backend.now?.();
     const end = (given: CallAnswer, ending: CallEnding): CallAnswer => {
-      const answer = harmless(call, given);
+      const answer = asSeenByClient(call, given, ending);
       const note = sentAt === undefined ? null : callNote(call, answer, backend.now!() - sentAt, ending);
       if (note !== null && !this.#isClosed) recorder.lab(note[0], note[1]);
       return answer;
@@ -171,6 +172,10 @@ export class RealWorld {
       if (error instanceof LabError) return error.message;
       throw error;
     }
+  }
+
+  recordRequest(request: RequestRecord): void {
+    this.#cluster.recorder.lab("client-request", request);
   }
 
   recordStep(step: StepBegun): void {

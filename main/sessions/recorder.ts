@@ -147,7 +147,7 @@ export class Recorder {
       detail: detail as NonNullable<TraceEvent["detail"]>,
     });
     // Nothing follows from the end of a request, and a load has many.
-    if (name !== "request-ended") this.flush();
+    if (name !== "request-ended" && name !== "client-request") this.flush();
   }
 
   flush(): void {

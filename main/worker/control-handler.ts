@@ -12,7 +12,7 @@ import { TraceStream } from "./trace-stream.ts";
 /** The messages that make or end a fault. A lab that has joined the node may send these too. */
 export type FaultCommand = Exclude<
   LabToNode,
-  { readonly kind: "fence" | "dial" | "evict" | "stop" | "hand" }
+  { readonly kind: "fence" | "dial" | "evict" | "stop" | "hand" | "capacity" }
 >;
 type Fence = Extract<LabToNode, { readonly kind: "fence" }>;
 
@@ -61,6 +61,8 @@ export function handleControl(
       return;
     case "hand":
       return followHand(message.order, running, line);
+    case "capacity":
+      return running.host.queue.set(message.capacity);
     case "stop":
       return end(message.leave);
     default:

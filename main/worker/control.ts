@@ -6,6 +6,7 @@
 import type { LinkCounts } from "../../shared/contract/state.ts";
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
 import type { HandOrder } from "../../shared/lab/hand/types.ts";
+import type { Capacity } from "../../shared/node/request-queue.ts";
 import type { OutgoingMessage } from "../../shared/node/types.ts";
 import type { LinkFaults } from "../../shared/lab/network/link.ts";
 import type { ActiveRule } from "../../shared/lab/network/rules.ts";
@@ -20,6 +21,8 @@ export type LabToNode =
   /** Message rules. They replace the earlier ones, and messages that only those held leave now. */
   | { readonly kind: "rules"; readonly rules: readonly ActiveRule[] }
   | PaceMessage
+  /** Limits the client requests that the node admits. Null removes the limit. */
+  | { readonly kind: "capacity"; readonly capacity: Capacity | null }
   /** Delivery by hand. */
   | { readonly kind: "hand"; readonly order: HandOrder }
   /**

@@ -25,6 +25,7 @@
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { asRequestId, type NodeId, type RequestId, type TimeMs } from "../../shared/ids.ts";
 import type { NodeTime } from "../../shared/node/node-time.ts";
+import { RequestQueue } from "../../shared/node/request-queue.ts";
 import { Stepper } from "../../shared/node/stepper.ts";
 import type { Transaction } from "../../shared/node/tables/types.ts";
 import type {
@@ -123,6 +124,8 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
   hooks: HostHooks = {};
   readonly counts = { clockSaves: 0, clockErrors: 0 };
   readonly flushTimes = new LatencyHistogram();
+  /** The requests of clients pass it before they are asked (./http/admission.ts). */
+  readonly queue: RequestQueue;
   readonly #options: HostOptions;
   readonly #stepper: Stepper;
   readonly #requestPrefix: string;
@@ -154,6 +157,13 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
   constructor(options: HostOptions) {
     this.#options = options;
     this.#stepper = new Stepper(options.core, options.time);
+    const { host: time } = options.time;
+    const whenAwake = (action: () => void) =>
+      void (this.#frozen === null ? action() : this.#thawed.push(action));
+    this.queue = new RequestQueue(
+      { now: () => time.now(), after: (ms, action) => time.after(ms, () => whenAwake(action)) },
+      (event) => this.emit(event),
+    );
     this.#requestPrefix = `${options.node}.${options.life.toString(36)}.`;
   }
 
@@ -297,6 +307,7 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
   /** Accepts no more input. Everything that was not flushed is dropped. */
   stop(): void {
     this.#stopped = true;
+    this.queue.set(null);
     clearTimeout(this.#timer);
     this.#stopLingering();
     for (const resolve of this.#idle.splice(0)) resolve();

@@ -5,6 +5,8 @@
  * and events come from our own code, so they are typed but not validated.
  */
 import { z } from "zod";
+import { capacitySchema } from "../overload/capacity.ts";
+import { clientInMsSchema } from "../overload/client-settings.ts";
 import { answerLossSchema } from "../faults/connections.ts";
 import type { AlgorithmInfo, SystemInfo } from "../kinds/contracts.ts";
 import type { Feature } from "../node/features.ts";
@@ -334,7 +336,14 @@ export const commandSchemas = {
     opsPerSecond: loadRate.optional(),
     /** The nodes that get requests; "running" when absent. "all" includes paused and dead nodes. */
     to: z.enum(loadTargets).optional(),
+    /**
+     * Only for the store: a client with a timeout and retries, whose requests keep their rate however slow the cluster is.
+     * Times are in milliseconds. Null chooses the simple client again. When absent, the client stays as it is.
+     */
+    client: clientInMsSchema.partial().nullable().optional(),
   }),
+  /** Limits the client requests that each node of the store admits a second. Null removes the limit, and rejects the queued requests. */
+  "capacity.set": z.object({ capacity: capacitySchema.partial({ queue: true }).nullable() }),
   /**
    * Sets slow motion or real speed for the running cluster and all later ones. Resolves when every node has changed its
    * pace.
@@ -507,6 +516,7 @@ export interface CommandResults
   /** The key that differs now. */
   "merkle.differ": { key: string };
   "load.set": Record<string, never>;
+  "capacity.set": Record<string, never>;
   "pace.set": Record<string, never>;
   note: Record<string, never>;
   "session.list": { sessions: SessionInfo[] };
@@ -635,7 +645,11 @@ const labStateSchema = z.object({
     to: z.enum(loadTargets).optional(),
     /** The requests that were due and not sent, because too many were open or no node could be asked. Absent means 0. */
     skipped: z.number().optional(),
+    /** Absent for the simple client. */
+    client: clientInMsSchema.strip().optional(),
   }),
+  /** Absent while the nodes have no limit. */
+  capacity: capacitySchema.strip().optional(),
   /** Operations a second of the load that a new cluster gets, unless it names its own. Absent means none. */
   startLoad: z.number().optional(),
   session: sessionInfoSchema,

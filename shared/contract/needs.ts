@@ -11,6 +11,7 @@ type Group = CommandName extends infer Name ? (Name extends `${infer Head}.${str
 const features: Partial<Record<CommandName | Group, Ability>> = {
   data: "keys",
   load: "load",
+  capacity: "ring",
   merkle: "ring",
   raft: "raft",
   snapshot: "ring",
@@ -31,6 +32,9 @@ export function refusalForProgram(command: CommandName, params: object = {}): st
   return faultOfCommand(command)?.withoutFolder;
 }
 
+export const configuresClient = (command: CommandName, params: object = {}): boolean =>
+  command === "load.set" && (params as { client?: unknown }).client != null;
+
 /** All that the command needs with these parameters. A refusal names the first that the kind lacks. */
 export function featuresNeededBy(command: CommandName, params?: object): readonly Ability[] {
   const fault = faultOfCommand(command);
@@ -40,6 +44,7 @@ export function featuresNeededBy(command: CommandName, params?: object): readonl
   const { settings }: { settings?: Partial<LinkSettings> } = params ?? {};
   const needed: Ability[] = [];
   if (settings?.bandwidth) needed.push("system");
+  if (configuresClient(command, params)) needed.push("ring");
   if (refusalForProgram(command, params) !== undefined) needed.push("host");
   const own = features[command] ?? features[command.split(".")[0] as Group];
   return [...needed, ...(fault?.needs ?? []), ...(own === undefined ? [] : [own])];

@@ -42,8 +42,22 @@ export class NoAnswer extends LabError {
   }
 }
 
-export const refusalOf = ({ code, message, definite, shortfall }: Refusal): LabError =>
-  new LabError(codes[code] ?? "refused", message, definite, undefined, shortfall);
+/** A node has responded with an error. */
+export class NodeRefusal extends LabError {
+  readonly #nodeCode: string;
+
+  constructor({ code, message, definite, shortfall }: Refusal) {
+    super(codes[code] ?? "refused", message, definite, undefined, shortfall);
+    this.#nodeCode = code;
+  }
+
+  /** The code of the HTTP API, of which the lab's contract has only some. */
+  get nodeCode(): string {
+    return this.#nodeCode;
+  }
+}
+
+export const refusalOf = (refusal: Refusal): LabError => new NodeRefusal(refusal);
 
 /** The field `shown`, if readers see other values than the stored versions. */
 export function shownBeside(

@@ -1,5 +1,8 @@
 /** The handlers of the commands that work on any running cluster, real or simulated. */
 import { type Handlers, parsedOrRefused } from "../contract/handlers.ts";
+import { withoutAbsent } from "../fields.ts";
+import { capacityIn, describeCapacity } from "../overload/capacity.ts";
+import { clientIn, isSameClient } from "../overload/client-settings.ts";
 import { plural } from "../text/phrases.ts";
 import { kindHandlers, listKinds } from "../kinds/labs.ts";
 import type { LabCluster } from "./cluster.ts";
@@ -34,22 +37,43 @@ export function clusterHandlers(cluster: () => LabCluster) {
 
 function tempoHandlers(cluster: () => LabCluster) {
   return {
-    "load.set": ({ running, opsPerSecond, to = "running" }) => {
+    "load.set": ({ running, opsPerSecond, to = "running", client: wanted }) => {
       const { tempo, undo } = cluster();
       const before = tempo.load;
-      const after = loadDetail({ running, opsPerSecond: opsPerSecond ?? before.opsPerSecond, to });
+      const client = wanted === undefined ? before.client : clientIn(wanted ?? undefined);
+      const after = loadDetail({ running, opsPerSecond: opsPerSecond ?? before.opsPerSecond, to, client });
       const stands = () =>
-        (["running", "opsPerSecond", "to"] as const).every((name) => tempo.load[name] === after[name]);
+        (["running", "opsPerSecond", "to"] as const).every((name) => tempo.load[name] === after[name]) &&
+        isSameClient(tempo.load.client, client);
       if (stands()) return;
       tempo.setLoad(after);
       const rate = `${plural(before.opsPerSecond, "operation")} a second`;
+      const ofRate = before.running
+        ? { label: `Go back to ${rate}`, now: `the load is ${rate} again` }
+        : { label: "Stop the load", now: "the load is paused again" };
+      const ofClient = {
+        label: "Go back to the previous client",
+        now: "the load has its previous client again",
+      };
       undo.push({
-        ...(before.running
-          ? { label: `Go back to ${rate}`, now: `the load is ${rate} again` }
-          : { label: "Stop the load", now: "the load is paused again" }),
+        ...(before.running === running && !isSameClient(before.client, client) ? ofClient : ofRate),
         stands,
         undo: () => tempo.setLoad(before),
       });
+    },
+    "capacity.set": async ({ capacity: wanted }) => {
+      const { tempo, undo } = cluster();
+      const [before, after] = [tempo.capacity, capacityIn(withoutAbsent(wanted ?? {}))];
+      const stands = () => tempo.capacity?.rate === after?.rate && tempo.capacity?.queue === after?.queue;
+      if (stands()) return;
+      const setting = tempo.setCapacity(after);
+      undo.push({
+        label: `Go back to ${describeCapacity(before)}`,
+        now: `the nodes have ${describeCapacity(before)} again`,
+        stands,
+        undo: () => tempo.setCapacity(before),
+      });
+      await setting;
     },
     "pace.set": async ({ pace }) => {
       const { tempo, undo, hand } = cluster();

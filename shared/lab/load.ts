@@ -5,14 +5,19 @@
  * There are few keys on purpose: they show up again and again, and both sides of a partition soon write the same one.
  * The load is limited: when the cluster does not answer, requests are skipped and not queued. A load that asks all
  * nodes has this limit for each node, or the requests that wait for one paused node would starve the others.
+ *
+ * With a configured client the load is open: requests keep their rate, up to a much larger limit that only protects the lab.
  */
 import { LabError } from "../contract/errors.ts";
 import type { LoadTargets } from "../contract/state.ts";
 import { type Draw, drawOf } from "../draw.ts";
 import type { LabEventDetails } from "../events/names.ts";
+import { type ClientSettings, inSlowMotion } from "../overload/client-settings.ts";
 import { type Mix, mixGenerator } from "../workloads/mix.ts";
 import type { Generator } from "../workloads/types.ts";
-import { type Sender, sendRequest } from "./requests.ts";
+import { LoadClient, type LoadClientOptions } from "./load-client.ts";
+import { inFlightMax, openRequestsMax } from "./load-limits.ts";
+import { sendRequest } from "./requests.ts";
 import type { LabWorkload } from "./types.ts";
 
 const baskets: Mix = {
@@ -21,7 +26,8 @@ const baskets: Mix = {
   keys: ["ada", "alan", "barbara", "edsger", "grace"],
 };
 const goods = ["tea", "bread", "apples", "rice", "lemons", "honey", "coffee", "pears"];
-export const inFlightMax = 32;
+/** After the lab itself has stood still, it makes up for at most this much time. */
+const catchUpMsMax = 1_000;
 /** Shortest interval of the timer. At a high rate, several operations are sent each time. */
 const beatMsMin = 10;
 const recordEveryMs = 1_000;
@@ -31,13 +37,23 @@ export interface LoadSettings {
   readonly opsPerSecond: number;
   /** Absent means "running". */
   readonly to?: LoadTargets;
+  /** Absent for the simple client. */
+  readonly client?: ClientSettings | undefined;
 }
 
-/** The settings as they are shown and recorded: `to` stands only where it has an effect. */
-export const loadDetail = ({ running, opsPerSecond, to }: LoadSettings): LabEventDetails["load"] => ({
+/** The settings as they are shown: `to` stands only where it has an effect. */
+export const loadDetail = ({ running, opsPerSecond, to, client }: LoadSettings): LoadSettings => ({
   running,
   opsPerSecond,
   ...(running && to === "all" && { to }),
+  ...(client && { client }),
+});
+
+export const loadEvent = ({ running, opsPerSecond, to, client }: LoadSettings): LabEventDetails["load"] => ({
+  running,
+  opsPerSecond,
+  ...(running && to === "all" && { to }),
+  ...(client && { clientSettings: { ...client } }),
 });
 
 export interface LoadState extends LoadSettings {
@@ -46,20 +62,18 @@ export interface LoadState extends LoadSettings {
   readonly failed: number;
 }
 
-export interface LoadOptions extends Sender {
+export interface LoadOptions extends LoadClientOptions {
   readonly workload?: LabWorkload | undefined;
   /** The load rests while messages are delivered by hand. */
   readonly hand?: { readonly isOn: boolean } | null;
-  /** Returns random numbers in [0, 1). */
-  readonly random: () => number;
-  /** Calls `beat` at this interval, until the returned function is called. */
-  readonly every: (ms: number, beat: () => void) => () => void;
+  readonly isSlow: () => boolean;
 }
 
 export class Load {
   readonly #options: LoadOptions;
   readonly #draw: Draw;
-  readonly #generator: Generator;
+  #generator: Generator;
+  #client: LoadClient | undefined;
   /** The numbers of open requests, by node. */
   readonly #inFlightAt = new Map<string, number>();
   #settings: LoadSettings;
@@ -74,8 +88,8 @@ export class Load {
   constructor(opsPerSecond: number, options: LoadOptions) {
     this.#settings = { running: false, opsPerSecond };
     this.#options = options;
-    const draw = (this.#draw = drawOf(options.random));
-    this.#generator = mixGenerator(baskets, draw, () => `${draw.between(1, 9)} ${draw.one(goods)}`);
+    this.#draw = drawOf(options.random);
+    this.#generator = this.#newGenerator();
   }
 
   get state(): LoadState {
@@ -85,27 +99,59 @@ export class Load {
 
   set(settings: LoadSettings): void {
     this.#recordSkips();
-    const { running, opsPerSecond } = (this.#settings = loadDetail(settings));
+    const { running, opsPerSecond, client } = (this.#settings = loadDetail(settings));
+    this.#generator = this.#newGenerator();
     this.#endBeat?.();
     this.#endBeat = null;
     this.#due = 0;
     if (!running) return;
     const beatMs = Math.max(beatMsMin, 1000 / opsPerSecond);
     let beats = 0;
+    // Timers of a busy lab are late, which must not lower the rate of an open load.
+    const sinceLastBeat = client === undefined ? () => beatMs : this.#stopwatch();
     this.#endBeat = this.#options.every(beatMs, () => {
-      this.#due += (opsPerSecond * beatMs) / 1000;
+      this.#due += (opsPerSecond * sinceLastBeat()) / 1000;
       for (; this.#due >= 1; this.#due -= 1) void this.#operate();
       if (++beats % Math.ceil(recordEveryMs / beatMs) === 0) this.#recordSkips();
     });
   }
 
-  /** Null when the request must be skipped. It does not go to another node, which would change that node's load. */
-  #nextNode(): string | null {
-    const { supervisor, workload } = this.#options;
+  close(): void {
+    this.set({ ...this.#settings, running: false });
+    this.#client?.close();
+  }
+
+  #newGenerator(): Generator {
+    const draw = this.#draw;
+    const mix = { ...baskets, client: this.#settings.client };
+    return mixGenerator(mix, draw, () => `${draw.between(1, 9)} ${draw.one(goods)}`);
+  }
+
+  /** The result returns the time since its last call. */
+  #stopwatch(): () => number {
+    const { backend } = this.#options;
+    let last = backend.now!();
+    return () => {
+      const before = last;
+      last = backend.now!();
+      return Math.min(last - before, catchUpMsMax + 1_000 / this.#settings.opsPerSecond);
+    };
+  }
+
+  #targets(): readonly string[] {
+    const { supervisor, workload, hand } = this.#options;
+    if (hand?.isOn === true) return [];
     const asksAll = this.#settings.to === "all";
     const nodes = supervisor.all().flatMap(({ id, status }) => (asksAll || status === "running" ? id : []));
-    const targets = workload?.serving?.(nodes) ?? nodes;
-    if (targets.length === 0 || (!asksAll && this.#inFlight >= inFlightMax)) return null;
+    return workload?.serving?.(nodes) ?? nodes;
+  }
+
+  /** Null when the request must be skipped. It does not go to another node, which would change that node's load. */
+  #nextNode(): string | null {
+    const [{ to, client }, targets] = [this.#settings, this.#targets()];
+    if (targets.length === 0) return null;
+    if (client !== undefined) return this.#inFlight < openRequestsMax ? this.#draw.one(targets) : null;
+    if (to !== "all" && this.#inFlight >= inFlightMax) return null;
     const id = this.#draw.one(targets);
     return (this.#inFlightAt.get(id) ?? 0) < inFlightMax ? id : null;
   }
@@ -117,7 +163,7 @@ export class Load {
 
   #skip(): void {
     this.#skipped += 1;
-    if (this.#settings.to === "all") this.#unrecordedSkips += 1;
+    if (this.#settings.to === "all" || this.#settings.client !== undefined) this.#unrecordedSkips += 1;
   }
 
   #recordSkips(): void {
@@ -145,10 +191,16 @@ export class Load {
     }
   }
 
-  async #useKey(node: string): Promise<true> {
+  async #useKey(node: string): Promise<boolean> {
     const { f, key, value } = this.#generator.next(0);
     const op = f === "write" ? "put" : f === "read" ? "get" : "delete";
     const written = typeof value === "string" && { value };
+    const { client } = this.#settings;
+    if (client !== undefined) {
+      this.#client ??= new LoadClient(this.#options, () => this.#targets());
+      const policy = this.#options.isSlow() ? inSlowMotion(client) : client;
+      return this.#client.request(policy, { node, op, key: String(key), ...written });
+    }
     await sendRequest(this.#options, node, { op, key: String(key), isLoad: true, ...written });
     return true;
   }

@@ -1,7 +1,7 @@
 /** Refuses a command or a scenario that needs a feature which the kind lacks, or something that the backend cannot do. */
 import { type CommandName, commandSchemas, type Refusals } from "../contract/contract.ts";
 import { LabError } from "../contract/errors.ts";
-import { featuresNeededBy, refusalForProgram } from "../contract/needs.ts";
+import { configuresClient, featuresNeededBy, refusalForProgram } from "../contract/needs.ts";
 import type { FaultFamily } from "../faults/row.ts";
 import { faultNamed, faultOfCommand, serverOnlyPhrases } from "../faults/table.ts";
 import { describeNeed, type Feature, isAble, missingFeature, type Requirement } from "../node/features.ts";
@@ -26,6 +26,7 @@ const indirectUses: Readonly<Partial<Record<Use, FaultFamily>>> = {
 /** The commands that need each access. */
 const accessUses: Readonly<Record<Access, readonly Use[]>> = {
   start: ["node.add"],
+  overload: ["capacity.set"],
   files: ["node.records", "node.replay", "node.findRecord", "disk.damage", "disk.copy", "disk.putBack"],
   reach: [
     "data.put",
@@ -59,6 +60,8 @@ export const joinedObstacles: Readonly<Partial<Record<Need, string>>> = {
   start: "A joined lab cannot start nodes: start one where the cluster runs, and it appears here.",
   kill: "A joined lab cannot kill or restart a node, because it cannot start one: do that where the node runs.",
   stop: "A joined lab cannot stop or remove a node, because it cannot start one: do that where the node runs.",
+  overload:
+    "A joined lab cannot limit the nodes' capacity or configure the load's client: try that on a cluster that the lab has started.",
   wipe: "A joined lab cannot delete the data of a node: do that on the node's host.",
   files: "A joined lab cannot read or change the files of a node: do that on the node's host.",
 };
@@ -75,12 +78,13 @@ const optionFeatures = {
   sloppy: "ring",
   if: "raft",
   forward: "raft",
-} satisfies Record<Exclude<keyof DataRequest, "op" | "key" | "value" | "isLoad">, Feature>;
+} satisfies Record<Exclude<keyof DataRequest, "op" | "key" | "value" | "isLoad" | "attempt">, Feature>;
 
 /** Throws LabError. `params` are the command's. */
 export function checkCommand(backend: LabBackend, command: CommandName, params: object = {}): void {
   const { node, from } = params as { node?: string; from?: string };
   refuse(refusalOf(backend, command, params));
+  if (configuresClient(command, params)) refuse(backend.obstacle?.("overload") ?? null);
   if (accessUses.reach.includes(command)) refuse(lackedNeed(backend, command, command, node ?? from));
 }
 

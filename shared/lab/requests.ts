@@ -8,7 +8,8 @@ import { withoutAbsent } from "../fields.ts";
 import { isAble } from "../node/features.ts";
 import type { LabEventDetails } from "../events/names.ts";
 import { tracedValue } from "../events/traced-value.ts";
-import { NoAnswer } from "./answers.ts";
+import { busyError } from "../node/request-queue.ts";
+import { NoAnswer, NodeRefusal } from "./answers.ts";
 import type { DataRequest, LabBackend, LabRecorder, LabSupervisor } from "./types.ts";
 
 export interface Sender {
@@ -50,7 +51,9 @@ export async function sendRequest(sender: Sender, node: string, request: DataReq
   const [sentAt, wasStalled] = [backend.now?.(), isStalled(sender, node)];
   const recordEnd = (failure?: { error: string; definite: boolean }) => {
     // A real node may refuse a request without an event, for example while it starts.
-    const isNews = backend.clientTimes ? failure !== undefined : wasStalled || isStalled(sender, node);
+    const isNews = backend.clientTimes
+      ? failure !== undefined
+      : wasStalled || isStalled(sender, node) || failure?.error === busyError.code;
     if (isNews && sentAt !== undefined)
       recorder.lab("request-ended", { ...detailOf(node, request), ms: backend.now!() - sentAt, ...failure });
   };
@@ -60,7 +63,8 @@ export async function sendRequest(sender: Sender, node: string, request: DataReq
     return answer;
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
-    const failure = { error: error.code, definite: error.definite };
+    const isBusy = error instanceof NodeRefusal && error.nodeCode === busyError.code;
+    const failure = { error: isBusy ? busyError.code : error.code, definite: error.definite };
     if (error instanceof NoAnswer || isSent) {
       const waited = error instanceof NoAnswer && { ms: error.waitedMs };
       recorder.lab("request-failed", { ...detailOf(node, request), ...failure, ...waited });

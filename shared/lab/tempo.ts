@@ -1,17 +1,20 @@
-/** The pace of a cluster and its load. They belong together, because the usual load depends on the pace. */
+/** The conditions of a running cluster: its pace, its load and its capacity. The usual load depends on the pace. */
 import type { LoadTargets, Pace } from "../contract/state.ts";
 import { isAble } from "../node/features.ts";
-import { Load, loadDetail, type LoadOptions, type LoadSettings, type LoadState } from "./load.ts";
+import type { Capacity } from "../node/request-queue.ts";
+import { Load, loadEvent, type LoadOptions, type LoadSettings, type LoadState } from "./load.ts";
 import { type Pacer, usualLoad } from "./pacer.ts";
 import type { LabRecorder } from "./types.ts";
 
-export interface TempoOptions extends LoadOptions {
+export interface TempoOptions extends Omit<LoadOptions, "isSlow"> {
   /** Takes effect with `begin`. */
   readonly pace: Pace;
   /** Operations per second of the load. When absent, the usual load of the pace; when 0, none. */
   readonly opsPerSecond: number | undefined;
   readonly loadTo: LoadTargets | undefined;
   readonly pacer: Pacer;
+  /** Gives it to the nodes, also to those that start later. Resolves when the running ones have it. */
+  readonly limit: (capacity: Capacity | null) => Promise<void>;
   readonly recorder: LabRecorder;
   readonly onChange: () => void;
 }
@@ -21,12 +24,16 @@ export class Tempo {
   readonly #load: Load;
   /** The pace that was asked for; it takes effect as soon as the nodes can follow. */
   #pace: Pace;
+  #capacity: Capacity | null = null;
   #isClosed = false;
 
   constructor(options: TempoOptions) {
     this.#options = options;
     this.#pace = options.pace;
-    this.#load = new Load(options.opsPerSecond || usualLoad[options.pace], options);
+    this.#load = new Load(options.opsPerSecond || usualLoad[options.pace], {
+      ...options,
+      isSlow: () => this.#pace === "slow",
+    });
   }
 
   get pace(): Pace {
@@ -35,6 +42,17 @@ export class Tempo {
 
   get load(): LoadState {
     return this.#load.state;
+  }
+
+  get capacity(): Capacity | null {
+    return this.#capacity;
+  }
+
+  setCapacity(capacity: Capacity | null): Promise<void> {
+    this.#capacity = capacity;
+    this.#options.recorder.lab("capacity", { ...capacity });
+    this.#options.onChange();
+    return this.#options.limit(capacity);
   }
 
   /** Call it when the cluster is ready, because a cluster forms at real speed and without a load. */
@@ -46,7 +64,7 @@ export class Tempo {
   }
 
   setLoad(settings: LoadSettings): void {
-    this.#options.recorder.lab("load", loadDetail(settings));
+    this.#options.recorder.lab("load", loadEvent(settings));
     this.#load.set(settings);
     this.#options.onChange();
   }
@@ -65,7 +83,7 @@ export class Tempo {
 
   close(): void {
     this.#isClosed = true;
-    this.#load.set({ ...this.load, running: false });
+    this.#load.close();
   }
 
   #keepPace(): Promise<void> {

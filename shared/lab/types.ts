@@ -6,6 +6,7 @@ import type { FaultFamily } from "../faults/row.ts";
 import type { Ability, Feature } from "../node/features.ts";
 import type { NodeKind, Tagged } from "../node/types.ts";
 import type { LabEventDetails } from "../events/names.ts";
+import type { Attempt } from "../overload/retrying.ts";
 import type { PaceTimers } from "./pacer.ts";
 
 /** Records an act on the lab's own lane. */
@@ -61,6 +62,8 @@ export interface DataRequest extends Omit<CommandParams<"data.delete">, "node"> 
   readonly value?: string;
   /** Marks the request in the recording as one of the background load. */
   readonly isLoad?: boolean;
+  /** Present when the retrying client sends it. */
+  readonly attempt?: Attempt;
 }
 
 /** The kind of a cluster's nodes, with its settings. */
@@ -80,9 +83,10 @@ export interface LabKind {
 
 /**
  * What a backend has unless it names an obstacle. "start": it starts nodes. "files": it reads and writes their files.
+ * "overload": it sets a capacity, or configures the load's client.
  * "reach": it reaches the node that the command names. "write" and "operate" are rights of its token.
  */
-export type Access = "start" | "files" | "reach" | "write" | "operate";
+export type Access = "start" | "overload" | "files" | "reach" | "write" | "operate";
 export type Need = Access | FaultFamily;
 
 /** Reaches the nodes of one cluster, as their clients would. Requests reject with LabError. */

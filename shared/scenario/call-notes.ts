@@ -2,6 +2,7 @@
 import type { LabEventDetails } from "../events/names.ts";
 import { tracedValue } from "../events/traced-value.ts";
 import { withoutAbsent } from "../fields.ts";
+import { harmless } from "./client-answers.ts";
 import type { CallAnswer, ClientCall } from "./run.types.ts";
 
 type Note =
@@ -10,6 +11,13 @@ type Note =
 
 /** "unanswered": the node has not answered. "unusual": it has, but its events may lack the request or a part of its time. */
 export type CallEnding = "usual" | "unusual" | "unanswered";
+
+/** The answer with what only the client knows: that it has read, or that its own timeout has ended an attempt. */
+export function asSeenByClient(call: ClientCall, given: CallAnswer, ending: CallEnding): CallAnswer {
+  const answer = harmless(call, given);
+  if (answer.ok || call.request.kind !== "data" || call.request.attempt === undefined) return answer;
+  return ending === "unanswered" && answer.code === "timed_out" ? { ...answer, isAbandoned: true } : answer;
+}
 
 /** The event for a call that has ended after `ms`. Null when it needs none. */
 export function callNote(
@@ -28,7 +36,8 @@ export function callNote(
   }
   if (request.kind === "transaction")
     return ["request-ended", { node, op: "put", type: request.kind, ...seen }];
-  if (request.kind !== "data") return null;
+  // The retrying client records its attempts itself.
+  if (request.kind !== "data" || request.attempt !== undefined) return null;
   const { op, key, value, consistency } = request;
   const detail = {
     node,

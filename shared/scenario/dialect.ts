@@ -15,7 +15,15 @@ import type { StormMaker } from "./plan/fault.ts";
 import type { AwaitedFault, RunActivity } from "./run/awaited-fault.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "./run.types.ts";
 import type { KindWatch } from "./run/kind-watch.ts";
-import type { Action, Expectation, ExpectationName, Plan, Scenario, ScenarioSource } from "./schema.ts";
+import type {
+  Action,
+  DataAction,
+  Expectation,
+  ExpectationName,
+  Plan,
+  Scenario,
+  ScenarioSource,
+} from "./schema.ts";
 import type { LoadWriter } from "./workload/planned-load.ts";
 
 type Cluster = Scenario["cluster"];
@@ -35,6 +43,8 @@ export interface Dialect extends Judging {
 
   /** Adds the kind's own options to the operations of a planned load. */
   load?(scenario: Scenario, draw: Draw): LoadWriter;
+  /** Tells the writes of a retrying client whose attempts may each take effect. By default, all. */
+  repeatableWrites?(scenario: Scenario, plan: Plan): (write: DataAction) => boolean;
   /** Replaces the whole plan of a load. */
   operations?(scenario: Scenario, draw: Draw): Plan["operations"] | undefined;
   /** Adds the kind's own faults and limits to a storm. */

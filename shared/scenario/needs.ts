@@ -29,7 +29,10 @@ function needing<const Names extends readonly string[]>(
 export const clusterNeeds: Needs<Exclude<keyof Scenario["cluster"], "system" | "workload">> = {
   ...needing([], ["kind", "settings", "nodes"]),
   ...needing(["membership"], ["preset", "gossip", "membership"]),
-  ...needing(["ring"], ["n", "r", "w", "virtualNodes", "requestTimeout", "traceClients", "replication"]),
+  ...needing(
+    ["ring"],
+    ["n", "r", "w", "virtualNodes", "requestTimeout", "capacity", "traceClients", "replication"],
+  ),
   modules: ["raft"],
   ...needing(["storage"], ["clocks", "storage"]),
 };
@@ -41,7 +44,7 @@ export const actionNeeds: Needs<ActionName> = {
   ...needing(["keys"], ["pace", "hold", "deliver-all", "pass-time"]),
   ...needing(["choices"], ["deliver", "drop", "duplicate", "release"]),
   ...needing(["algorithm"], ["act", "crash", "betray", "fire"]),
-  ...needing(["ring"], ["compare", "settings"]),
+  ...needing(["ring"], ["compare", "settings", "capacity"]),
   ...needing(["broadcast"], ["local", "tell", "broadcast", "mint"]),
   ...needing(
     ["raft"],
@@ -98,7 +101,7 @@ export const loadNeeds: Needs<keyof Load> = {
   replay: ["foreign"],
   ...needing([], ["clients", "rate", "minOperations", "workload", "keys", "prefixes", "mix", "stick"]),
   ...needing(["dots"], ["contexts", "retries"]),
-  ...needing(["ring"], ["n", "r", "w", "sloppy", "consistency"]),
+  ...needing(["ring"], ["client", "n", "r", "w", "sloppy", "consistency"]),
 };
 
 export const mixNeeds: Needs<keyof Load["mix"]> = {

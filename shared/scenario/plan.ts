@@ -6,6 +6,7 @@
  * storm also ends within it. If something is still wrong then, the interpreter repairs it, because it knows the result
  * of each fault.
  */
+import { policyOf } from "../overload/client-settings.ts";
 import { createRandom } from "../random.ts";
 import type { Plan, Scenario } from "./schema.ts";
 import { clientOf, dialectOf } from "../kinds/dialects.ts";
@@ -26,6 +27,7 @@ export function planOf(scenario: Scenario, seed: number): Plan {
   return {
     ...nothing,
     ...(load && { operations: operationsOf(scenario, drawFrom(loadSeed)) }),
+    ...(load?.client && { client: policyOf(load.client) }),
     ...(storm && { faults: faultsOf(scenario, drawFrom(stormSeed)), until: storm.for }),
     ...(storm?.restarts === false && { restarts: false }),
   };

@@ -21,7 +21,7 @@ function loadOf({ load, planned }: Scenario): ScenarioConditions {
     : {
         load: {
           rate,
-          ...(load.actions === undefined && { clients }),
+          ...(load.actions === undefined && load.client === undefined && { clients }),
           ms,
           options: unusual({ n, r, w, sloppy, consistency }),
         },
@@ -33,6 +33,11 @@ export function recordedConditions(scenario: Scenario): ScenarioConditions | und
   const { requestTimeout, gossip, membership, clocks } = scenario.cluster;
   const clockStore = clocks === "memory" ? clocks : undefined;
   const settings = unusual({ requestTimeout, gossip, ...membership, clockStore });
-  const conditions = { ...loadOf(scenario), ...(Object.keys(settings).length > 0 && { settings }) };
+  const { client } = scenario.planned ?? scenario.load ?? {};
+  const conditions = {
+    ...loadOf(scenario),
+    ...(client && { client: { ...client } }),
+    ...(Object.keys(settings).length > 0 && { settings }),
+  };
   return Object.keys(conditions).length === 0 ? undefined : conditions;
 }

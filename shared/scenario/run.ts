@@ -28,6 +28,7 @@ import { listed } from "../text/listed.ts";
 import { formatDuration } from "../text/settings/phrases.ts";
 import { Ending } from "./workload/ending.ts";
 import { FreeLoad } from "./workload/free-load.ts";
+import { RetryingLoad } from "./workload/retrying-load.ts";
 import { ReplayedLoad } from "./workload/replayed-load.ts";
 
 /** How long the run waits for calls at the end. It is longer than any world lets a client wait for an answer. */
@@ -52,7 +53,9 @@ export class ScenarioRun {
   startedAt: TimeMs = 0;
   #ended: EndingRecord | undefined;
   #outputs: RunOutput[] = [];
-  #phase: "new" | "playing" | "answers" | "end" | "ending" | "observing" | "over" = "new";
+  /** True when nodes may still work on attempts that their clients have abandoned. */
+  readonly #hasClient: boolean;
+  #phase: "new" | "limiting" | "playing" | "answers" | "end" | "ending" | "observing" | "over" = "new";
   #broken: string | null = null;
   #reachedEnd = false;
   #endsLoadEarly = false;
@@ -98,7 +101,18 @@ export class ScenarioRun {
     this.#load = realTime && scenario.load && new Load(scenario, seedsOf(seed).loadSeed, client, this.#acts);
     const calm = realTime ? 0 : (scenario.calm ?? 0);
     this.#awaited = dialect.awaitedFaults?.(scenario, this.#acts) ?? [];
-    this.#planned = new Planned({ ...parts, plan: planOf(scenario, seed), calm, awaited: this.#awaited });
+    const plan = planOf(scenario, seed);
+    const retrying =
+      plan.client &&
+      new RetryingLoad({
+        ...parts,
+        policy: plan.client,
+        seed: seedsOf(seed).loadSeed,
+        mayRepeat: dialect.repeatableWrites?.(scenario, plan) ?? (() => true),
+        record: (request) => emit({ kind: "request", request }),
+      });
+    this.#hasClient = retrying !== undefined;
+    this.#planned = new Planned({ ...parts, plan, calm, awaited: this.#awaited, retrying });
     this.#ending = new Ending({ ...parts, scenario, client, dialect });
     this.#showsEnding = realTime?.showsEnding ?? false;
   }
@@ -228,6 +242,15 @@ export class ScenarioRun {
   }
 
   #start(): void {
+    const { capacity } = this.#scenario.cluster;
+    if (capacity === undefined) return this.#play();
+    this.#phase = "limiting";
+    this.#acts.perform({ name: "capacity", value: capacity }, (error) =>
+      error === undefined ? this.#play() : this.#end(error),
+    );
+  }
+
+  #play(): void {
     this.#phase = "playing";
     this.#steps.start();
     this.#planned.start();
@@ -254,7 +277,11 @@ export class ScenarioRun {
   #goOnToEnd(): void {
     this.#phase = "end";
     this.#acts.calls.dropWaiting();
-    const end = Math.max(this.#scenario.end, this.#gapMs);
+    const { isLimited } = this.#acts;
+    if (isLimited) this.#acts.perform({ name: "capacity", value: "off" }, () => undefined);
+    // A request that a node has admitted at the last moment may be forwarded, and then wait for its quorum.
+    const drainMs = isLimited || this.#hasClient ? 2 * this.#scenario.cluster.requestTimeout : 0;
+    const end = Math.max(this.#scenario.end, this.#gapMs, drainMs);
     if (end === 0) this.#beginEnding();
     else this.#timers.set(this.#timers.now + end, () => this.#beginEnding());
   }

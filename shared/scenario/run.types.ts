@@ -7,6 +7,7 @@
 import type { Evidence, Outcome, Verdict } from "../checks/types.ts";
 import type { Mistake } from "../guard/types.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../ids.ts";
+import type { Attempt, RequestRecord } from "../overload/retrying.ts";
 import type { Tagged } from "../node/types.ts";
 import type { Json, RecordedEvent } from "../events/event.ts";
 import type { KindAnswer, KindOptions, KindRequest } from "../kinds/formats.ts";
@@ -19,6 +20,8 @@ export interface DataRequest extends KindOptions {
   readonly op: "put" | "get" | "delete";
   readonly key: Key;
   readonly value?: string;
+  /** Present when the retrying client sends it. `mayRepeat`: see `Operation`. */
+  readonly attempt?: Attempt & { readonly mayRepeat?: true };
 }
 
 /** A request of a client, numbered from 1 in the order of invocation. The world answers it once with `returned`. */
@@ -50,6 +53,8 @@ export type CallAnswer =
       readonly definite: boolean;
       readonly code: string;
       readonly message: string;
+      /** The timeout of the retrying client has ended the attempt. */
+      readonly isAbandoned?: true;
       readonly request?: RequestId;
     };
 
@@ -75,6 +80,8 @@ export type RunOutput =
   | { readonly kind: "fault"; readonly id: number; readonly action: FaultAction }
   /** A step begins. The world records it on the lab's lane as event "step" with these details. There is no answer. */
   | ({ readonly kind: "step" } & StepBegun)
+  /** A request of the retrying client has ended. The world records it as event "client-request". There is no answer. */
+  | { readonly kind: "request"; readonly request: RequestRecord }
   /** Only in an open run: a step has ended. `answer` is that of its last action, if that is a request. */
   | { readonly kind: "played"; readonly number: number; readonly answer: CallAnswer | undefined }
   /**

@@ -7,10 +7,14 @@ export const holdsMessages = ({ steps }: Scenario): boolean =>
 
 /**
  * Whether the nodes record who asked and how, as those of a lab do. That costs time in a hunt, so a scenario asks for it.
- * One that holds messages back needs it to say what its requests wait for.
+ * One that holds messages back needs it to say what its requests wait for. So does one with retries or request queues.
  */
 export const isTracedLikeSession = (scenario: Scenario): boolean =>
-  scenario.cluster.traceClients === true || holdsMessages(scenario);
+  scenario.cluster.traceClients === true ||
+  holdsMessages(scenario) ||
+  (scenario.planned ?? scenario.load)?.client !== undefined ||
+  scenario.cluster.capacity !== undefined ||
+  scenario.steps.some((step) => step.do.some(({ name }) => name === "capacity"));
 
 /** The name that a scenario's client had in its session. Undefined for one that was made up when it was saved. */
 export function recordedName(client: string | undefined): string | undefined {

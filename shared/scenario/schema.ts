@@ -9,6 +9,7 @@
 import { z } from "zod";
 import { byStormChoice } from "../faults/table.ts";
 import type { NodeId } from "../ids.ts";
+import { retryPolicySchema } from "../overload/client-settings.ts";
 import { codeFileEnding } from "../text/code-file.ts";
 import { duration } from "../text/duration.ts";
 import { kindFormat, type NamedSystem } from "../kinds/formats.ts";
@@ -161,6 +162,11 @@ const plannedSchema = z.strictObject({
     )
     .default([]),
   operations: z.array(z.strictObject({ at: duration, client: z.string(), do: actionSchema })).default([]),
+  client: retryPolicySchema
+    .optional()
+    .describe(
+      "The timeout and retries of the puts, gets and deletes among the operations, as in `load.client`.",
+    ),
   until: duration
     .optional()
     .describe(

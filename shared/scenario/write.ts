@@ -1,5 +1,7 @@
 /** Writes a scenario as YAML in the way people write it: short forms, durations with units, and no default values. */
 import type { Latency } from "../text/settings/terms.ts";
+import { queueMax } from "../overload/capacity.ts";
+import { clientDefaults } from "../overload/client-settings.ts";
 import { parseDuration } from "../text/parse-duration.ts";
 import {
   type Action,
@@ -87,6 +89,7 @@ function clusterSource(cluster: Scenario["cluster"]): Fields {
     ...others,
     replication: replication && timed(replication),
     storage: storage && given(storage),
+    capacity: others.capacity && given(others.capacity, { queue: queueMax }),
   };
   return {
     ...given({ kind }),
@@ -95,10 +98,12 @@ function clusterSource(cluster: Scenario["cluster"]): Fields {
   };
 }
 
-function loadSource({ mix, prefixes, replay, ...others }: NonNullable<Scenario["load"]>): Fields {
+const clientSource = (client: object | undefined) => client && timed(client, { ...clientDefaults });
+
+function loadSource({ mix, prefixes, replay, client, ...others }: NonNullable<Scenario["load"]>): Fields {
   const shares = given(mix, loadDefaults.mix);
   return {
-    ...timed(others, loadDefaults),
+    ...timed({ ...others, client: clientSource(client) }, loadDefaults),
     ...(prefixes.join() === loadDefaults.prefixes.join() ? {} : { prefixes }),
     ...(isEmpty(shares) ? {} : { mix: shares }),
     ...(replay && { replay: replay.map((operation) => timed(operation)) }),
@@ -108,11 +113,13 @@ function loadSource({ mix, prefixes, replay, ...others }: NonNullable<Scenario["
 function plannedSource({
   faults,
   operations,
+  client,
   until,
   restarts,
   awaitLoss,
 }: NonNullable<Scenario["planned"]>): Fields {
   return given({
+    client: clientSource(client),
     faults: isEmpty(faults)
       ? undefined
       : faults.map((fault) => ({
@@ -203,6 +210,7 @@ function latencySource(latency: Latency | null): unknown {
 const durations: ReadonlySet<string> = new Set([
   "after",
   "at",
+  "backoff",
   "by",
   "down",
   "every",
@@ -213,6 +221,7 @@ const durations: ReadonlySet<string> = new Set([
   "offset",
   "requestTimeout",
   "slow",
+  "timeout",
   "tombstoneLifetime",
   "up",
   "within",

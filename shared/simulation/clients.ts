@@ -4,13 +4,14 @@
  */
 import type { NodeId, RequestId } from "../ids.ts";
 import { answerMsFor } from "../lab/pacer.ts";
-import { failed, harmless } from "../scenario/client-answers.ts";
+import { busyError } from "../node/request-queue.ts";
+import { failed } from "../scenario/client-answers.ts";
 import type { CallAnswer, ClientCall } from "../scenario/run.types.ts";
 import type { NodeTime } from "../node/node-time.ts";
 import type { Outcome, Tagged } from "../node/types.ts";
 import type { Caller, SimulatedHost } from "./host.ts";
 import type { VirtualTime } from "./virtual-time.ts";
-import { type CallEnding, callNote } from "../scenario/call-notes.ts";
+import { asSeenByClient, type CallEnding, callNote } from "../scenario/call-notes.ts";
 
 export interface ClientsOptions {
   readonly time: VirtualTime;
@@ -50,6 +51,14 @@ const latencyUsMin = 100;
 /** Time-out of a scenario's client. It is longer than the coordinator's, so that the coordinator's own error arrives. */
 const answerUs = 8_000_000;
 
+/** The requests that count against a node's capacity. Those of operators do not. */
+const queuedKinds: ReadonlySet<ClientCall["request"]["kind"]> = new Set([
+  "data",
+  "transaction",
+  "reduce",
+  "query",
+]);
+
 export class Clients {
   /** True when a scenario's clients have the time-outs of the lab's, which allow for slow motion. */
   waitsLikeLab = false;
@@ -62,20 +71,25 @@ export class Clients {
   /** A call of a scenario. The answer comes once, at the latest at its time-out. */
   call(call: ClientCall, returned: (answer: CallAnswer) => void): void {
     const translated = this.#options.translate(call.request);
-    const consistency = call.request.kind === "data" ? call.request.consistency : undefined;
+    const { consistency, attempt } = call.request.kind === "data" ? call.request : {};
+    const usualUs = this.waitsLikeLab ? 1_000 * answerMsFor(consistency) : answerUs;
     const options = this.#options;
     const [sentUs, wasStalled] = [options.time.us, options.isStalled(call.node)];
     const end = (given: CallAnswer, ending: CallEnding) => {
-      const answer = harmless(call, given);
+      const answer = asSeenByClient(call, given, ending);
       const note = callNote(call, answer, (options.time.us - sentUs) / 1_000, ending);
       if (note !== null) options.record(note[0], note[1]);
       returned(answer);
     };
     this.visit<Outcome>(call.node, {
-      send: (host, caller) => host.request(translated.request, caller),
-      timeoutUs: this.waitsLikeLab ? 1_000 * answerMsFor(consistency) : answerUs,
+      send: (host, caller) =>
+        queuedKinds.has(call.request.kind)
+          ? host.clientRequest(translated.request, caller)
+          : host.request(translated.request, caller),
+      timeoutUs: attempt === undefined ? usualUs : Math.round(1_000 * attempt.timeoutMs),
       answered: (outcome, id) => {
-        const ending = wasStalled || options.isStalled(call.node) ? "unusual" : "usual";
+        const isRejected = !outcome.ok && outcome.error === busyError;
+        const ending = isRejected || wasStalled || options.isStalled(call.node) ? "unusual" : "usual";
         if (outcome.ok) return end(translated.answer(outcome.result, id), ending);
         end(failed(outcome.error.code, outcome.error.message, outcome.error.definite ?? true), ending);
       },

@@ -96,6 +96,12 @@ export class Faults {
         process!.command(command);
         break;
       }
+      case "capacity": {
+        const capacity = action.value === "off" ? null : action.value;
+        this.#world.lab("capacity", { ...capacity });
+        machines.setCapacity(capacity);
+        break;
+      }
       case "note":
         this.#world.lab("note", { text: action.value });
         break;

@@ -29,6 +29,7 @@ import type {
   Tagged,
 } from "../node/types.ts";
 import type { NodeTime } from "../node/node-time.ts";
+import { busyError, type Capacity, RequestQueue } from "../node/request-queue.ts";
 import { Stepper } from "../node/stepper.ts";
 import type { SimulatedDisk } from "./disk.ts";
 import { usOf, type VirtualTime } from "./virtual-time.ts";
@@ -104,6 +105,10 @@ export class SimulatedHost {
   /** Counts how often the timer was set, so that a replaced one does nothing. */
   #timers = 0;
   #requests = 0;
+  /** Absent until the node gets a capacity. */
+  #queue: RequestQueue | undefined;
+  /** What the queue and its clients do when the pause ends. */
+  #afterPause: (() => void)[] = [];
 
   constructor(kind: NodeKind, context: NodeContext, found: Disk, disk: SimulatedDisk, owner: HostOwner) {
     this.node = context.node;
@@ -153,10 +158,44 @@ export class SimulatedHost {
 
   /** `Answer` is the outcome that the node's kind gives to this request. */
   request<Answer extends Outcome>(request: Tagged, caller: Caller<Answer>): void {
+    this.input({ kind: "request", id: this.#open(caller), request });
+  }
+
+  /** Like `request`, for one that counts against the node's capacity. */
+  clientRequest<Answer extends Outcome>(request: Tagged, caller: Caller<Answer>): void {
+    const queue = this.#queue;
+    if (queue?.isLimited !== true) return this.request(request, caller);
+    const id = this.#open(caller);
+    const admit = (queuedMs: number) => {
+      const admitted = queuedMs > 0 && request.kind === "data" ? { ...request, queuedMs } : request;
+      this.input({ kind: "request", id, request: admitted });
+    };
+    const reject = () => this.#reply({ request: id, outcome: { ok: false, error: busyError } });
+    this.#whenAwake(() => queue.offer({ admit, reject }));
+  }
+
+  setCapacity(capacity: Capacity | null): void {
+    const after = (ms: number, action: () => void) => {
+      let isCancelled = false;
+      this.#time.after(Math.ceil(ms * 1_000), () => this.#whenAwake(() => void (isCancelled || action())));
+      return () => void (isCancelled = true);
+    };
+    const queue = (this.#queue ??= new RequestQueue({ now: () => this.#time.now, after }, (event) =>
+      this.emit(event),
+    ));
+    this.#whenAwake(() => queue.set(capacity));
+  }
+
+  #open(caller: Caller<Outcome>): RequestId {
     this.#requests += 1;
     const id = asRequestId(this.#requestPrefix + this.#requests);
     this.#replies.set(id, caller);
-    this.input({ kind: "request", id, request });
+    return id;
+  }
+
+  #whenAwake(action: () => void): void {
+    if (this.#isPaused) this.#afterPause.push(action);
+    else if (!this.#hasEnded) action();
   }
 
   command(command: Tagged): void {
@@ -173,9 +212,8 @@ export class SimulatedHost {
     if (this.#isFlushOver) {
       this.#isFlushOver = false;
       this.#flushed();
-      return;
-    }
-    if (this.#inFlight === null) this.#catchUp();
+    } else if (this.#inFlight === null) this.#catchUp();
+    for (const action of this.#afterPause.splice(0)) this.#whenAwake(action);
   }
 
   /** The process has ended. Returns the commit that was under way, because the disk decides whether it survives. */

@@ -8,6 +8,7 @@ import type { NodeId } from "../ids.ts";
 import { storageDefaults } from "../scenario/schema/storage.ts";
 import type { Detail } from "../events/event.ts";
 import type { Emitted, Envelope, NodeContext, OutgoingMessage } from "../node/types.ts";
+import type { Capacity } from "../node/request-queue.ts";
 import type { Cluster, KindAdapter } from "./adapter.ts";
 import { SimulatedDisk } from "./disk.ts";
 import { type HostOwner, SimulatedHost } from "./host.ts";
@@ -83,6 +84,7 @@ export class Machines implements HostOwner {
    */
   readonly #evicted = new Set<NodeId>();
   #pids = lastPid;
+  #capacity: Capacity | null = null;
 
   constructor(options: MachinesOptions) {
     this.#options = options;
@@ -194,6 +196,12 @@ export class Machines implements HostOwner {
       for (const other of this.#settings.keys()) if (other !== null) this.#settings.delete(other);
   }
 
+  /** It also holds for later processes. */
+  setCapacity(capacity: Capacity | null): void {
+    this.#capacity = capacity;
+    for (const { process } of this.#machines.values()) process?.setCapacity(capacity);
+  }
+
   setWall(machine: Machine, offset: number, driftPpm: number): void {
     machine.wall = { offset, driftPpm, us: this.time.us };
     machine.process?.input({ kind: "wall", offset, driftPpm });
@@ -251,6 +259,7 @@ export class Machines implements HostOwner {
     const life = disk.beginLife(Math.floor(this.time.now));
     const process = new SimulatedHost(adapter.kind, this.#contextOf(machine, life), found.disk, disk, this);
     process.repliesEarly = this.#options.repliesEarly && clocks === "durable";
+    if (this.#capacity !== null) process.setCapacity(this.#capacity);
     machine.process = process;
     machine.status = "running";
     owner.lab("node-started", {

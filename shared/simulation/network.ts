@@ -9,6 +9,8 @@
  * the same refuse each other. Each lost message is recorded as "lost" with its reason in the sender's lane, if the
  * sender still runs. Messages are immutable, so they are not copied.
  */
+import type { RecordedEvent } from "../events/event.ts";
+import { detailOf } from "../events/typed.ts";
 import type { NodeId } from "../ids.ts";
 import type { Hand } from "../lab/hand/hand.ts";
 import { Link, type LinkFaults, type LossReason, noCounts } from "../lab/network/link.ts";
@@ -324,3 +326,9 @@ export class SimulatedNetwork {
 
 /** The address of a node in a simulated cluster. */
 export const simulatedAddress = (node: NodeId) => `${node}:7000`;
+
+/** Whether the event adds a simulated node. */
+export function showsSimulation(event: RecordedEvent): boolean {
+  const { node, address } = detailOf(event, "node-added");
+  return node !== undefined && address === simulatedAddress(node as NodeId);
+}

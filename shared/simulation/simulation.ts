@@ -227,6 +227,9 @@ export class Simulation {
         this.#world.lab("step", step);
         break;
       }
+      case "request":
+        this.#world.lab("client-request", output.request);
+        break;
       case "played":
         throw new RangeError("A simulated run is never open.");
       case "observe":

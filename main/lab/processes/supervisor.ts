@@ -13,6 +13,7 @@ import { badInput, LabError } from "../../../shared/contract/errors.ts";
 import type { ClockStoreKind, LinkSettings, NodeStatus } from "../../../shared/contract/state.ts";
 import { storageDefaults, type StorageSettings } from "../../../shared/contract/storage.ts";
 import { asNodeId } from "../../../shared/ids.ts";
+import type { Capacity } from "../../../shared/node/request-queue.ts";
 import { nodeIn } from "../../../shared/lab/node-checks.ts";
 import type { LabToNode, NodeToLab } from "../../worker/control.ts";
 import type { Roster } from "../roster.ts";
@@ -82,6 +83,7 @@ export class Supervisor implements NodeOwner {
   readonly #secret: string;
   /** Wrong wall clocks, which stay wrong over restarts. */
   readonly #walls = new Map<string, Wall>();
+  #capacity: Capacity | null = null;
   /** Number of the last node that was made. Numbers are not used twice. */
   #number = 0;
   #removed: readonly string[] = [];
@@ -279,6 +281,13 @@ export class Supervisor implements NodeOwner {
     this.#sendWallOf(node);
   }
 
+  /** It also holds for later processes. Resolves when the running nodes have it. */
+  setCapacity(capacity: Capacity | null): Promise<void> {
+    this.#capacity = capacity;
+    this.sendToAll({ kind: "capacity", capacity });
+    return this.fence();
+  }
+
   /** Resolves when all earlier messages to the running nodes are in force. A paused node gets them when it goes on. */
   async fence(): Promise<void> {
     const running = this.all().filter(({ status }) => status === "running");
@@ -307,6 +316,7 @@ export class Supervisor implements NodeOwner {
     this.#sendLinksOf(node);
     if (this.#options.rules.wasUsed) this.#sendRulesOf(node);
     this.#sendWallOf(node);
+    if (this.#capacity !== null) node.send({ kind: "capacity", capacity: this.#capacity });
     this.#options.onSpawned();
   }
 

@@ -8,7 +8,7 @@ import { asRequestId } from "../../../shared/ids.ts";
 import { plainAnswer } from "../../../shared/lab/answers.ts";
 import { type KindSettings, labKindOf } from "../../../shared/kinds/labs.ts";
 import type { LabCluster } from "../../../shared/lab/cluster.ts";
-import { inFlightMax } from "../../../shared/lab/load.ts";
+import { inFlightMax } from "../../../shared/lab/load-limits.ts";
 import type { FaultFamily } from "../../../shared/faults/row.ts";
 import type { DataRequest, LabKind, LabNode, Need } from "../../../shared/lab/types.ts";
 import { NodeTime } from "../../../shared/node/node-time.ts";
@@ -55,6 +55,9 @@ export class WorkerBackend implements NodeBackend {
   readonly #codeFile: string | undefined;
   /** Only the load keeps its connections open. */
   readonly #loadAgents = { http: new Agent(loadConnections), https: new TlsAgent(loadConnections) };
+
+  /** A limit of sockets would queue the attempts in the lab, and hide a retry storm from the nodes. */
+  readonly #attemptAgent = new Agent({ keepAlive: true });
 
   /** `from` is the node program to start, or a finder of nodes that run already. */
   constructor(settings: KindSettings, from: string | NodeFinder) {
@@ -112,7 +115,7 @@ export class WorkerBackend implements NodeBackend {
   }
 
   close(): void {
-    for (const agent of Object.values(this.#loadAgents)) agent.destroy();
+    for (const agent of [...Object.values(this.#loadAgents), this.#attemptAgent]) agent.destroy();
     if (this.source.role === "finder") this.source.close();
   }
 
@@ -144,17 +147,18 @@ export class WorkerBackend implements NodeBackend {
 
   protected async send(id: string, request: HttpRequest): Promise<HttpResult> {
     const client = this.source.clientOf(id);
-    const agent = this.#loadAgents[client.isTls ? "https" : "http"];
+    const loadAgent = request.isLoad === true ? this.#loadAgents[client.isTls ? "https" : "http"] : undefined;
     this.#requests.set(id, this.requestsAt(id) + 1);
     try {
       const sentAt = this.now();
       const result = await httpRequest(
         { id, client, after: this.time?.after },
         request,
-        request.isLoad === true ? agent : undefined,
+        request.attempt === undefined ? loadAgent : this.#attemptAgent,
       );
       const { request_id: answered } = (result.body ?? {}) as { request_id?: unknown };
-      if (typeof answered === "string") this.clientTimes.note(answered, sentAt, result.ms);
+      if (typeof answered === "string" && request.attempt === undefined)
+        this.clientTimes.note(answered, sentAt, result.ms);
       return result;
     } finally {
       this.#requests.set(id, this.requestsAt(id) - 1);

@@ -227,6 +227,8 @@ export interface Operation {
   readonly access?: Access;
   /** The token with which a client repeats a write. All attempts with one token are one write. */
   readonly token?: string;
+  /** The system does not promise to apply this write once, so each attempt with an unknown outcome may take effect too. */
+  readonly mayRepeat?: true;
   /** For a conditional put or delete; see ./answers/conditions. "unrecorded": it had a condition, which is not known. */
   readonly if?: Condition | "unrecorded";
   /** Marks a write that failed because its condition did not hold. */

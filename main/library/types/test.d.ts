@@ -254,6 +254,15 @@ type WrittenLoad = {
         { times?: number | undefined; nodes?: string[] | undefined; values?: "unique" | Json[] | undefined }
       >
     | undefined;
+  client?:
+    | {
+        timeout?: string | number | undefined;
+        retries?: number | undefined;
+        backoff?: string | number | undefined;
+        retryOn?: "other-node" | "same-node" | undefined;
+        keys?: "uniform" | "zipfian" | undefined;
+      }
+    | undefined;
   contexts?: number | undefined;
   retries?: number | undefined;
   n?: number | undefined;

@@ -36,8 +36,10 @@ export class Acts implements Performer {
   readonly snapshots = new Map<string, readonly NodeView[]>();
   readonly timers: Timers;
   readonly planClock: PlanClock;
-  /** True once the lab has done anything but write a note or change the pace. */
+  /** True once the lab has done anything but write a note, or change the pace or the capacity. */
   hasHadFaults = false;
+  /** True while the nodes have a capacity. */
+  isLimited = false;
   readonly #options: ActsOptions;
   readonly #kind: KindActs | undefined;
   readonly #acts = new Map<number, Done>();
@@ -111,6 +113,10 @@ export class Acts implements Performer {
     this.calls.ask({ client, node, as: as ?? null, origin: this.#origin, make, returned }, this.timers.now);
   }
 
+  attempt(action: DataAction, client: string, attempt: DataRequest["attempt"], done: Done): void {
+    this.#data(action, client, done, attempt);
+  }
+
   observe(label: string, observed: Observed): void {
     const id = this.#nextId();
     this.#observations.set(id, observed);
@@ -138,10 +144,11 @@ export class Acts implements Performer {
     else this.#kind.perform(action, done, client);
   }
 
-  #data(action: DataAction, by: string | undefined, done: Done): void {
+  #data(action: DataAction, by: string | undefined, done: Done, attempt?: DataRequest["attempt"]): void {
     const { node, key, client = by ?? `client-${node}`, as } = action.value;
     const request: Mutable<DataRequest> = { kind: "data", op: action.name, key: key as Key };
     if (action.name === "put") request.value = action.value.value;
+    if (attempt !== undefined) request.attempt = attempt;
     this.ask(
       { node, client, as },
       done,
@@ -179,7 +186,8 @@ export class Acts implements Performer {
 
   #fault(action: FaultAction, done: Done): void {
     const { timers, cluster } = this.#options;
-    this.hasHadFaults ||= action.name !== "note" && action.name !== "pace";
+    this.hasHadFaults ||= action.name !== "note" && action.name !== "pace" && action.name !== "capacity";
+    if (action.name === "capacity") this.isLimited = action.value !== "off";
     cluster.begin(action);
     const id = this.#nextId();
     // A timer may be due much later.

@@ -53,6 +53,11 @@ export class ClusterWatch {
     return [...this.#status].filter(([, is]) => is === status).map(([node]) => node);
   }
 
+  /** Whatever their status. */
+  get members(): NodeId[] {
+    return [...this.#status.keys()];
+  }
+
   /** All nodes but those that are down on purpose. */
   get shouldBeUp(): NodeId[] {
     return [...this.#status].flatMap(([node, is]) =>

@@ -10,6 +10,7 @@ import { restart } from "../../faults/process.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Action, Plan } from "../schema.ts";
 import { describeAction } from "../describe.ts";
+import type { RetryingLoad } from "../workload/retrying-load.ts";
 import type { Acts } from "./acts.ts";
 import type { AwaitedFault } from "./awaited-fault.ts";
 import type { ClusterWatch } from "./cluster.ts";
@@ -22,6 +23,8 @@ export interface PlannedOptions {
   readonly cluster: ClusterWatch;
   readonly timers: Timers;
   readonly awaited?: readonly AwaitedFault[];
+  /** Present when the plan has a client. */
+  readonly retrying?: RetryingLoad | undefined;
   /** Called when the calm is over. */
   readonly over?: () => void;
 }
@@ -61,6 +64,7 @@ export class Planned {
       this.#fault >= this.#faults.length &&
       this.#operation >= this.#operations.length &&
       this.#open === 0 &&
+      this.#options.retrying?.isIdle !== false &&
       this.#phase === "over"
     );
   }
@@ -119,7 +123,7 @@ export class Planned {
   }
 
   #playOperations(): void {
-    const { acts } = this.#options;
+    const { acts, retrying } = this.#options;
     for (
       let next = this.#operations[this.#operation];
       next !== undefined;
@@ -131,7 +135,9 @@ export class Planned {
       }
       this.#operation += 1;
       const { do: action, client } = next;
-      acts.perform(action, (error) => this.#leftOut(action, error), client);
+      const done = (error?: string) => this.#leftOut(action, error);
+      if (retrying === undefined) acts.perform(action, done, client);
+      else retrying.perform(next, done);
     }
   }
 

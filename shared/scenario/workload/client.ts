@@ -15,7 +15,10 @@ import type { Action, Scenario } from "../schema.ts";
 /** What a checker must know of a call, beyond who made it and when. */
 export interface Meaning extends Mutable<Pick<Operation, "f" | "key" | "input" | "output" | "outcome">> {
   /** The fields that most operations do not have. */
-  rare?: Pick<Operation, "token" | "if" | "isMismatch" | "version" | "held" | "isFinal" | "access">;
+  rare?: Pick<
+    Operation,
+    "token" | "mayRepeat" | "if" | "isMismatch" | "version" | "held" | "isFinal" | "access"
+  >;
   /** Its events may be on the lanes of other nodes too. */
   readonly isOnAnyLane?: boolean;
 }

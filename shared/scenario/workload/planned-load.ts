@@ -41,13 +41,16 @@ export function plannedLoad(
   const sticks = stick || workload !== undefined;
   const operations: Plan["operations"] = [];
   const meanMs = 1_000 / rate;
+  // A configured client never waits for an earlier request, so each has a client of its own.
+  const isOpen = scenario.load!.client !== undefined;
+  let drawn = 0;
   for (
     let at = draw.exponential(meanMs);
     at < length || operations.length < minOperations;
     at += draw.exponential(meanMs)
   ) {
     const number = draw.below(clients);
-    const client = names[number]!;
+    const client = isOpen ? `r${++drawn}` : names[number]!;
     const anyNode = () => (sticks ? nodes[number % nodes.length]! : draw.one(nodes));
     const node = anyNode();
     const perform = (action: Action, when = at) => operations.push({ at: tenths(when), client, do: action });

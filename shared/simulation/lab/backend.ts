@@ -52,7 +52,8 @@ export class SimulatedBackend implements LabBackend {
     const waitedMs = () => (world.time.us - begunUs) / 1_000;
     return waits.until((resolve, reject) =>
       world.clients.visit<Outcome<Result>>(supervisor.get(node).id, {
-        send: (host, caller) => host.request(request, caller),
+        send: (host, caller) =>
+          request.kind === "data" ? host.clientRequest(request, caller) : host.request(request, caller),
         timeoutUs: answerMs * 1_000,
         answered(outcome) {
           if (outcome.ok) resolve({ result: outcome.result, ms: waitedMs() });

@@ -110,6 +110,7 @@ export class SimulatedCluster implements LabCluster {
       opsPerSecond: settings.load,
       loadTo: settings.loadTo,
       pacer: this.#pacer,
+      limit: (capacity) => Promise.resolve(world.machines.setCapacity(capacity)),
       hand: this.hand,
       recorder,
       supervisor,
@@ -167,6 +168,7 @@ export class SimulatedCluster implements LabCluster {
       links: this.#world.links.list(),
       partition: this.network.partition,
       load: tempo.load,
+      ...(tempo.capacity !== null && { capacity: tempo.capacity }),
       ...(this.hand !== null && { byHand: this.hand.state }),
       ...this.undo.describe(),
     };

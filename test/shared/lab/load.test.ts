@@ -1,7 +1,7 @@
 /** The nodes that the load asks, and its limits. */
 import { expect, it } from "vitest";
 import { detailOf } from "../../../shared/events/typed.ts";
-import { inFlightMax } from "../../../shared/lab/load.ts";
+import { inFlightMax } from "../../../shared/lab/load-limits.ts";
 import { DrivenLab } from "../simulation/lab/driven-lab.ts";
 import { conditionsOf, describeConditions } from "../../../shared/trace/conditions.ts";
 

@@ -33,6 +33,8 @@ import {
 /** The client's own name for a request: visible ASCII. */
 const tokenPattern = /^[\x21-\x7e]{1,100}$/;
 
+const attemptCharsMax = 100;
+
 export type DataRequest = Extract<StoreRequest, { kind: "data" }>;
 
 interface Body {
@@ -80,6 +82,7 @@ interface Head {
   /** The session, sealed. */
   readonly sealed: string | undefined;
   readonly isLoad: boolean;
+  readonly attempt: string | undefined;
   readonly client: string | undefined;
 }
 
@@ -96,7 +99,8 @@ function parseHead(
   const context = sealedContext === undefined ? undefined : tokens.readContext(sealedContext);
   const isLoad = headerOf(request, "x-lightcone-load") !== undefined;
   const sealed = headerOf(request, "x-lightcone-session");
-  return { op, key, asked, token, context, sealed, isLoad, client: clientIn(request) };
+  const attempt = headerOf(request, "x-lightcone-attempt")?.slice(0, attemptCharsMax);
+  return { op, key, asked, token, context, sealed, isLoad, attempt, client: clientIn(request) };
 }
 
 function withBody(head: Head, json: unknown, { tokens, isStrong }: RequestDefaults): DataRequest {
@@ -114,6 +118,7 @@ function withBody(head: Head, json: unknown, { tokens, isStrong }: RequestDefaul
   if (consistency !== undefined) parsed.consistency = consistency;
   if (session !== undefined || consistency === "causal") parsed.session = session ?? {};
   if (head.isLoad) parsed.isLoad = true;
+  if (head.attempt !== undefined) parsed.attempt = { id: head.attempt };
   if (head.client !== undefined) parsed.client = head.client;
   refuse(optionsProblem(parsed, isStrong));
   return parsed;

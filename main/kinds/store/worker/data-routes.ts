@@ -6,7 +6,10 @@
  * and answered by ./data-answer.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Socket } from "node:net";
 import type { RequestId } from "../../../../shared/ids.ts";
+import type { RequestQueue } from "../../../../shared/node/request-queue.ts";
+import { admitted } from "../../../worker/http/admission.ts";
 import { valuesShown } from "../../../../shared/kinds/store/replication/shown.ts";
 import type { OperationOutcome, OperationResult } from "../../../../shared/kinds/store/replication/types.ts";
 import { sendFailure, sendResult, type Shown } from "./data-answer.ts";
@@ -14,6 +17,7 @@ import { type DataRequest, readDataRequest, type RequestDefaults } from "./data-
 import { type Responder, sendError, type Target } from "../../../worker/http/http.ts";
 
 export interface DataService extends RequestDefaults {
+  readonly queue: RequestQueue;
   readonly run: RunOperation;
   /** The value that a client is shown. A custom merge function may take time. */
   readonly show: (result: OperationResult) => Shown | Promise<Shown>;
@@ -31,11 +35,18 @@ export async function handleData(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  runData(service, await readDataRequest(target, request, service), response);
+  runData(service, await readDataRequest(target, request, service), request.socket, response);
 }
 
 /** Carries out a request that was found correct, and answers it. */
-export function runData({ tokens, run, show }: DataService, asked: DataRequest, response: Responder): void {
+export function runData(service: DataService, asked: DataRequest, socket: Socket, response: Responder): void {
+  if (!service.queue.isLimited) return runAdmitted(service, asked, response);
+  admitted(service.queue, socket)
+    .then((queuedMs) => runAdmitted(service, queuedMs > 0 ? { ...asked, queuedMs } : asked, response))
+    .catch((error: unknown) => sendError(response, error));
+}
+
+function runAdmitted({ tokens, run, show }: DataService, asked: DataRequest, response: Responder): void {
   run(asked, (outcome, id) => {
     if (!outcome.ok) {
       sendFailure(response, asked.key, outcome.error);

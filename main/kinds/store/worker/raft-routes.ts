@@ -5,6 +5,7 @@ import { isNodeId, keyBytesMax, type NodeId, valueBytesMax } from "../../../../s
 import type { StrongAsk } from "../../../../shared/kinds/store/replica/types.ts";
 import type { TransactionStep, TransactionResult } from "../../../../shared/kinds/store/strong/operations.ts";
 import { messageOf } from "../../../../shared/text/phrases.ts";
+import { admitted } from "../../../worker/http/admission.ts";
 import { readJson } from "../../../worker/http/body.ts";
 import { bodyBytesMax } from "../../../worker/http/keys.ts";
 import { askStrong } from "./ask-strong.ts";
@@ -65,11 +66,9 @@ export async function readBody<Body>(
 const transaction: Route = async ({ host }, _query, request) => {
   const example = `{"compare": [{"key": "a", "value": "1"}], "success": [{"put": "b", "value": "2"}], "failure": [{"get": "a"}]}`;
   const body = await readBody(request, transactionBody, example);
-  const { result, index, repeated, id } = await askStrong(
-    host,
-    { kind: "transaction", ...body },
-    tokenOf(request),
-  );
+  const token = tokenOf(request);
+  await admitted(host.queue, request.socket);
+  const { result, index, repeated, id } = await askStrong(host, { kind: "transaction", ...body }, token);
   return { ...(result as TransactionResult), index, repeated, request_id: id };
 };
 

@@ -4,6 +4,7 @@ import { isNodeId, type NodeId } from "../../../../shared/ids.ts";
 import type { CallOutcome } from "../../../../shared/kinds/store/tables/runtime.ts";
 import { parseAddress } from "../../../worker/peers/address.ts";
 import { handleAct } from "./act-route.ts";
+import { admitted } from "../../../worker/http/admission.ts";
 import { readJson } from "../../../worker/http/body.ts";
 import type { StoreHost } from "./ask-strong.ts";
 import { callError } from "./call-errors.ts";
@@ -75,6 +76,7 @@ const table: Routes<HandlerWith<Service>> = {
       "read",
       async (service, query, request, _response, path) => {
         const args = await readArguments(request);
+        await admitted(service.host.queue, request.socket);
         if (!isReplicated(path, service, query)) return answerQuery(service.tables, path, args);
         return answerStrongQuery(service.tables, service.host, path, args);
       },
@@ -197,6 +199,7 @@ async function handleCall(
   const [module = "", reducer = ""] = namesIn(path, callPath);
   const args = await readArguments(request);
   const token = isReplicated ? tokenOf(request) : undefined;
+  await admitted(host.queue, request.socket);
   host.call<CallOutcome>({ kind: "call", module, reducer, args, isReplicated, token }, (outcome, id) => {
     if (!outcome.ok) return sendError(response, callError(outcome.error));
     const { result, changed, index, repeated } = outcome;

@@ -89,6 +89,7 @@ export function serviceOf(parts: NodeParts, own: StoreParts): Service {
     data: {
       tokens: new Tokens(options.cluster, options.secret),
       replicas: options.n,
+      queue: host.queue,
       isStrong: (key) => isStrongKey(options.replication.consistency ?? "eventual", key),
       run: (request, reply) => {
         const start = performance.now();

@@ -619,7 +619,13 @@ function isGossip(input: Input): boolean {
 function clientRequestOf(id: RequestId, request: DataRequest): ClientRequest {
   const asked: Record<string, unknown> = { id };
   for (const name in request) {
-    if (name !== "kind" && name !== "isLoad" && name !== "client")
+    if (
+      name !== "kind" &&
+      name !== "isLoad" &&
+      name !== "client" &&
+      name !== "attempt" &&
+      name !== "queuedMs"
+    )
       asked[name] = request[name as keyof DataRequest];
   }
   return asked as unknown as ClientRequest;

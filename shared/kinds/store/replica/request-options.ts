@@ -24,7 +24,7 @@ export class RequestOptions {
 
   note(id: RequestId, request: StoreRequest, at: TimeMs): void {
     if (request.kind !== "data" && request.kind !== "strong") return;
-    if (request.kind === "data" && request.isLoad !== true) this.#unanswered.add(id);
+    if (request.kind === "data" && !isOfLoad(request)) this.#unanswered.add(id);
     const detail = request.kind === "data" ? dataDetail(request) : strongDetail(request.asked, request.token);
     if (detail === null) return;
     if (detail["action"] === "campaign" || detail["action"] === "recover")
@@ -56,9 +56,12 @@ export class RequestOptions {
   }
 }
 
+const isOfLoad = ({ isLoad, attempt }: DataRequest): boolean => isLoad === true || attempt !== undefined;
+
 /** Null for a request without a client that leaves everything to the cluster's settings. */
 function dataDetail(request: DataRequest): Detail | null {
-  if (request.isLoad === true) return { load: true };
+  const { attempt, queuedMs } = request;
+  if (isOfLoad(request)) return { load: true, ...withoutAbsent({ attempt: attempt?.id, queuedMs }) };
   const { quorum, sloppy, consistency, token, expected, session = {}, forward, waitFor } = request;
   const options = withoutAbsent({
     ...quorum,
@@ -73,7 +76,7 @@ function dataDetail(request: DataRequest): Detail | null {
   const seen =
     request.op === "get" || consistency !== "causal" ? [] : entriesText(contextSeen(session, request.key));
   const detail = {
-    ...withoutAbsent({ client: request.client }),
+    ...withoutAbsent({ client: request.client, queuedMs }),
     ...(Object.keys(options).length > 0 && { options }),
     ...(seen.length > 0 && { sessionContext: seen }),
   };

@@ -75,8 +75,13 @@ export interface TableCall extends Call {
 
 export type TableQuery = QueryCall & Pick<TableCall, "isReplicated">;
 
-/** A put, get or delete. `isLoad`: it belongs to a background load. `client` is only for the recording. */
-export type DataRequest = Omit<ClientRequest, "id"> & { readonly isLoad?: true; readonly client?: string };
+/** A put, get or delete. The further fields are only for the recording. `isLoad`: it belongs to a background load. */
+export type DataRequest = Omit<ClientRequest, "id"> & {
+  readonly isLoad?: true;
+  readonly client?: string;
+  readonly attempt?: { readonly id: string };
+  readonly queuedMs?: number;
+};
 
 export type StoreRequest =
   | ({ readonly kind: "data" } & DataRequest)

@@ -78,6 +78,8 @@ function meaningOf(record: CallRecord): Meaning | null {
   if (request.kind === "data" || request.kind === "transaction") {
     const meaning = request.kind === "data" ? ofData(request, record) : ofTransaction(request, record);
     if (request.token !== undefined) meaning.rare = { ...meaning.rare, token: request.token };
+    if (request.kind === "data" && request.attempt?.mayRepeat)
+      meaning.rare = { ...meaning.rare, mayRepeat: true };
     return meaning;
   }
   if (request.kind !== "act" || request.act.kind !== "mint") return null;

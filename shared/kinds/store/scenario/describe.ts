@@ -2,6 +2,7 @@
 import type { z } from "zod";
 import type { Texts } from "../../../scenario/format.ts";
 import { formatDuration, quoted } from "../../../text/settings/phrases.ts";
+import { describeCapacity } from "../../../overload/capacity.ts";
 import { listed } from "../../../text/listed.ts";
 import { keysOf } from "../strong/operations.ts";
 import { transactionOf } from "./requests.ts";
@@ -35,6 +36,7 @@ export const actionTexts: Texts<typeof storeActions & typeof storeLabActions> = 
   "pause-leader": onLeader("pause"),
   "isolate-leader": onLeader("isolate"),
   compare: (value) => `${value.node} compares its Merkle trees with ${value.with}`,
+  capacity: (value) => describeCapacity(value === "off" ? null : value),
   settings({ node, ...settings }) {
     const values = Object.entries(settings).map(([name, value]) => `${name} = ${value}`);
     return `start ${node ?? "all nodes"} with ${listed(values)} from now on`;

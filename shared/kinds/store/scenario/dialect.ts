@@ -8,6 +8,7 @@ import { operatorFault } from "./plan/operators.ts";
 import { isRaftFault, raftFault } from "./plan/raft.ts";
 import { storeProblems } from "./problems.ts";
 import { storeRecording } from "./recording.ts";
+import { repeatableWrites } from "./retry-once.ts";
 import { StoreWatch } from "./watch.ts";
 import { storeClient } from "./client.ts";
 import { checkedCalls, storePromises } from "./promises.ts";
@@ -17,6 +18,7 @@ export const storeDialect: Dialect = {
   problems: storeProblems,
   watch: (cluster) => new StoreWatch(cluster),
   load: storeLoad,
+  repeatableWrites,
   storm({ cluster }, draw, repairMs) {
     const majority = new Majority(cluster, repairMs);
     return {

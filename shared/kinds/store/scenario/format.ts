@@ -3,6 +3,8 @@ import { z } from "zod";
 import { membershipSchema } from "../membership/settings.ts";
 import { presets } from "../membership/types.ts";
 import { settingsSchema } from "../replication/settings.ts";
+import { capacitySchema } from "../../../overload/capacity.ts";
+import { clientSchema } from "../../../overload/client-settings.ts";
 import { codeFileEnding } from "../../../text/code-file.ts";
 import { duration } from "../../../text/duration.ts";
 import { nodeIds, share } from "../../../text/settings/terms.ts";
@@ -30,6 +32,11 @@ const cluster = {
   gossip: z.boolean().default(true).describe("Whether nodes look for each other."),
   membership: membershipSchema.optional().describe("Overrides for individual values of the preset."),
   requestTimeout: duration.default(1_000).describe("How long a coordinator waits for its quorum."),
+  capacity: capacitySchema
+    .optional()
+    .describe(
+      "Limits the client requests that each node admits. The limit is lifted before the final reads.",
+    ),
   traceClients: z
     .boolean()
     .optional()
@@ -48,6 +55,11 @@ const eachTime = <Schema extends z.ZodType>(schema: Schema, name: string) =>
     .describe(`The ${name} of the requests. "any": a random one for each.`);
 
 const load = {
+  client: clientSchema
+    .optional()
+    .describe(
+      "A client with a timeout and retries. Requests then keep their rate, however slow the cluster is: none waits for an earlier one.",
+    ),
   contexts: share
     .default(0)
     .describe("Share of writes whose client reads the key first and replaces the versions that it read."),

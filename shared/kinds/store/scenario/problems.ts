@@ -94,9 +94,32 @@ function* loadProblems({ load, cluster }: Scenario): Generator<Problem> {
     yield { path: ["load", "mix", "cas"], message: `"cas" needs strong keys: add "consistency: strong"` };
   if (load.workload === "lin-kv" && !isStrong({ key: "0", consistency }, cluster))
     yield { path: ["load", "workload"], message: `lin-kv needs strong keys: add "consistency: strong"` };
+  if (load.client !== undefined) yield* clientProblems(load);
   const { n, r, w } = load;
   const fixed = { n, r: r === "any" ? undefined : r, w: w === "any" ? undefined : w };
   yield* quorumProblems(fixed, cluster.nodes.length, ["load"], cluster);
+}
+
+function* clientProblems({
+  retries,
+  consistency,
+  workload,
+  mix,
+}: NonNullable<Scenario["load"]>): Generator<Problem> {
+  if (retries > 0)
+    yield {
+      path: ["load", "retries"],
+      message: `"retries" is the share of writes that are sent again later, and "client" has its own: write "client: { retries: 3 }"`,
+    };
+  if (consistency === "causal" || consistency === "any")
+    yield {
+      path: ["load", "consistency"],
+      message: `a causal session waits for its previous request, and with "client" no request waits: choose eventual or strong`,
+    };
+  const message = `"client" sends only put, get, delete and cas`;
+  if (workload !== undefined) yield { path: ["load", "workload"], message: `${message}: use "mix"` };
+  for (const name of ["mint", "append"] as const)
+    if (mix[name]) yield { path: ["load", "mix", name], message: `${message}: leave "${name}" out` };
 }
 
 function* stormProblems({ storm, cluster }: Scenario): Generator<Problem> {

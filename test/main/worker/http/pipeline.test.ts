@@ -10,6 +10,8 @@ import { Guard } from "../../../../main/worker/access/guard.ts";
 import type { Peers } from "../../../../main/worker/peers/peers.ts";
 import { listen, serve } from "../../../../main/worker/http/server.ts";
 import { Tokens } from "../../../../main/kinds/store/worker/tokens.ts";
+import { hostTime } from "../../../../main/time.ts";
+import { RequestQueue } from "../../../../shared/node/request-queue.ts";
 import { asNodeId, asRequestId } from "../../../../shared/ids.ts";
 import { eventually, TestCluster, type TestNode } from "../cluster.ts";
 import { health, http, Wire } from "../peers/wire.ts";
@@ -157,6 +159,7 @@ describe("the server, with short time limits and a store that only notes its req
     const data: DataService = {
       tokens: new Tokens("lightcone", "secret"),
       replicas: 1,
+      queue: new RequestQueue(hostTime, () => undefined),
       isStrong: () => false,
       show: () => ({ values: [] }),
       run: ({ key }, reply) => {

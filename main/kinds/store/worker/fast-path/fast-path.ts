@@ -47,7 +47,7 @@ export function addFastPath(server: Server, service: Served, guard: Guard): () =
         return false; // Node's server meets the same error, and answers it.
       }
       try {
-        runData(service.data, asked, responder);
+        runData(service.data, asked, socket, responder);
       } catch (error) {
         sendError(responder, error);
         // An answer that still comes must not be taken for that of the next request.

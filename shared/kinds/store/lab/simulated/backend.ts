@@ -65,7 +65,7 @@ class SimulatedStoreBackend extends SimulatedBackend implements StoreOperator {
       node,
       request,
       request.op === "get",
-      answerMsFor(asked.consistency),
+      asked.attempt?.timeoutMs ?? answerMsFor(asked.consistency),
     );
     const { key, state, coordinator, replicas, successful, failed, session, repeated, raft } = result;
     const values = liveVersions(state).map(({ value, dot }) => ({ value: value!, dot: formatDot(dot) }));

@@ -10,7 +10,7 @@ import { oneWritePerToken } from "../../../../checks/answers/attempts.ts";
 import { checkSession } from "../../../../checks/consistency/session.ts";
 import { Strategies } from "../../replication/strategies/behaviours.ts";
 import { storeHistoryOf } from "../client.ts";
-import type { CallRecord } from "../../../../scenario/run.types.ts";
+import type { CallRecord, DataRequest } from "../../../../scenario/run.types.ts";
 import { asResult, result } from "../../../../scenario/expectations/subject.ts";
 import type { Judge } from "./subject.ts";
 
@@ -51,7 +51,7 @@ function writtenTwice(calls: readonly CallRecord[]): ReadonlySet<string> {
     request.token !== undefined &&
     request.value !== undefined &&
     outcome !== "fail"
-      ? { value: request.value, dot: answer?.ok ? answer.dots?.[0] : undefined }
+      ? { value: request.value, dot: answer?.ok ? answer.dots?.[0] : ownWriteOf(request) }
       : [],
   );
   const isOnce = (attempts: typeof named) => new Set(attempts.flatMap(({ dot }) => dot ?? [])).size < 2;
@@ -59,6 +59,10 @@ function writtenTwice(calls: readonly CallRecord[]): ReadonlySet<string> {
     [...Map.groupBy(named, ({ value }) => value)].flatMap(([value, all]) => (isOnce(all) ? [] : value)),
   );
 }
+
+/** Stands for the unknown dot of an attempt that may take effect by itself. */
+const ownWriteOf = ({ attempt }: DataRequest): string | undefined =>
+  attempt?.mayRepeat ? attempt.id : undefined;
 
 /** All attempts of the named writes that are not part of their client's session. */
 function leftBehind(causal: readonly CallRecord[]): ReadonlySet<CallRecord> {

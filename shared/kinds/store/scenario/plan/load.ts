@@ -9,6 +9,7 @@ import type { ConflictStrategy } from "../../replication/settings.ts";
 import type { Consistency, Quorum } from "../../replication/types.ts";
 import { quorumOf } from "../quorum.ts";
 import type { Action, DataAction, Scenario } from "../../../../scenario/schema.ts";
+import { addsTo, isCarriedOutOnce } from "../retry-once.ts";
 import { isStrong } from "../strong.ts";
 import type { Draw } from "../../../../draw.ts";
 import type { LoadWriter } from "../../../../scenario/workload/planned-load.ts";
@@ -92,17 +93,8 @@ export function storeLoad(scenario: Scenario, draw: Draw): LoadWriter {
 
 /** Draws no random number when the share is 0, so that plans from before this option do not change. */
 const draws = (draw: Draw, share: number) => share > 0 && draw.share(0, 1) < share;
-/** True when a retry must be recognised, because its quorums meet: see replication/writing. */
-function isCarriedOutOnce(
-  asked: Partial<Quorum> & { readonly sloppy?: boolean },
-  { cluster }: Scenario,
-): boolean {
-  const { n, r, w } = { ...quorumOf(cluster), ...asked };
-  return !(asked.sloppy ?? cluster.replication?.sloppy ?? false) && r + w > n;
-}
-
 /**
- * Any other retry may be carried out again. Then a write that only adds counts once all the same, and one with a context
+ * A retry whose quorums do not meet may be carried out again. Then a write that only adds counts once all the same, and one with a context
  * replaces nothing newer. Any other write would replace what was written since.
  */
 const isHarmlessTwice = (name: "put" | "cas" | "delete", strategy: ConflictStrategy): boolean =>
@@ -130,9 +122,6 @@ function asks({ n, r, w, sloppy, consistency }: Load, { cluster }: Scenario, dra
     return where;
   };
 }
-
-/** True when a blind write adds to the existing value. */
-const addsTo = (strategy: ConflictStrategy) => strategy === "counter" || strategy === "set";
 
 function valueFor(strategy: ConflictStrategy, label: string, draw: Draw) {
   if (strategy === "counter") return { value: String(draw.between(1, 999)), context: "blind" };

@@ -1,6 +1,7 @@
 /** The store's actions, and the options that it adds to puts, gets and deletes. */
 import { z } from "zod";
 import { broadcastOrders } from "../../broadcast/types.ts";
+import { capacitySchema } from "../../../../overload/capacity.ts";
 import { duration } from "../../../../text/duration.ts";
 import { key, label, nodeId, nodeIds } from "../../../../text/settings/terms.ts";
 import { caller, consistency, requestToken } from "../../../../scenario/schema/terms.ts";
@@ -178,4 +179,9 @@ export const storeLabActions = {
       virtualNodes,
     })
     .describe("Settings that apply from the next start of the nodes on."),
+  capacity: z
+    .union([capacitySchema, z.literal("off")])
+    .describe(
+      'Changes the capacity of all nodes, or removes it with "off". Queued requests that no longer fit are rejected.',
+    ),
 } as const;

@@ -11,6 +11,8 @@ import { Guard } from "../../../../../../main/worker/access/guard.ts";
 import { Tokens } from "../../../../../../main/kinds/store/worker/tokens.ts";
 import { answerHalfClosed } from "../../../../../../main/http/half-closed.ts";
 import { takeUpgrades } from "../../../../../../main/http/upgrades.ts";
+import { hostTime } from "../../../../../../main/time.ts";
+import { RequestQueue } from "../../../../../../shared/node/request-queue.ts";
 import { asNodeId, asRequestId } from "../../../../../../shared/ids.ts";
 import { eventually } from "../../../../worker/cluster.ts";
 
@@ -30,6 +32,7 @@ async function start({ keepAliveTimeout = 60_000, isPaused = false, padding = ""
   const data: DataService = {
     tokens: new Tokens("lightcone", "secret"),
     replicas: 3,
+    queue: new RequestQueue(hostTime, () => undefined),
     isStrong: () => false,
     show: () => ({ values: [] }),
     run: ({ key, value }, reply) => {
