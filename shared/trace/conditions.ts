@@ -8,6 +8,9 @@ import type { Detail, Json, TraceEvent } from "../events/event.ts";
 import { type DetailOf, detailOf, isLab, typed } from "../events/typed.ts";
 import type { TimeMs } from "../ids.ts";
 import { readerFor } from "../kinds/readers.ts";
+import type { Capacity } from "../node/request-queue.ts";
+import { capacityIn, describeCapacity } from "../overload/capacity.ts";
+import { clientIn, describeClient, inSlowMotion } from "../overload/client-settings.ts";
 import { listed } from "../text/listed.ts";
 import { counted } from "../text/phrases.ts";
 import { duration, elapsed } from "../text/time.ts";
@@ -26,6 +29,7 @@ export const conditionEvents = [
   "hand-mode",
   "load",
   "load-skipped",
+  "capacity",
 ] as const;
 
 export const setsConditions = (event: TraceEvent): boolean =>
@@ -38,6 +42,7 @@ const scenarioConditionsSchema = z.object({
     .object({ rate: z.number(), clients: z.number().exactOptional(), ms: z.number(), options: values })
     .exactOptional(),
   requests: z.number().exactOptional(),
+  client: values.exactOptional(),
   settings: values.exactOptional(),
 });
 export type ScenarioConditions = z.infer<typeof scenarioConditionsSchema>;
@@ -83,6 +88,7 @@ class InForce {
   readonly #storage = new Map<string, Detail>();
   #load: DetailOf<"load"> = {};
   #scenario: ScenarioConditions = {};
+  #capacity: Capacity | null = null;
   #isSlow = false;
   #isByHand = false;
 
@@ -97,6 +103,7 @@ class InForce {
     else if (name === "pace") this.#isSlow = detail.pace === "slow";
     else if (name === "hand-mode") this.#isByHand = detail.on === true;
     else if (name === "load") this.#load = detail;
+    else if (name === "capacity") this.#capacity = capacityIn(detail);
   }
 
   get facts(): Fact[] {
@@ -111,12 +118,21 @@ class InForce {
           }),
       headline,
       setting: [
+        ...this.#clientWords(),
+        ...(this.#capacity === null ? [] : [describeCapacity(this.#capacity)]),
         ...this.#storageWords(),
         ...others,
         ...describeUnusual(withDurations(this.#scenario.settings ?? {}), {}),
       ],
     };
     return kinds.flatMap((kind) => words[kind]?.map((each) => ({ kind, words: each })) ?? []);
+  }
+
+  #clientWords(): string[] {
+    const ofLab =
+      this.#load.running === true && !this.#isByHand ? clientIn(this.#load.clientSettings) : undefined;
+    const client = ofLab && this.#isSlow ? inSlowMotion(ofLab) : (ofLab ?? clientIn(this.#scenario.client));
+    return client === undefined ? [] : [describeClient(client)];
   }
 
   #storageWords(): string[] {

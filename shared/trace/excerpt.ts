@@ -18,7 +18,7 @@ const subjectOf = ({ message, request }: RecordedEvent): string | undefined => m
 
 /** These say which nodes and faults there are, and where the recording was limited. */
 const isSetting = ({ node, type, name }: RecordedEvent): boolean =>
-  (node === labLane && name !== "request-ended" && name !== "client-times") ||
+  (node === labLane && !["request-ended", "client-times", "client-request"].includes(name)) ||
   (type === "local" && ["start", "role", "limited", "misbehaved"].includes(name));
 
 /**

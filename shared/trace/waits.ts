@@ -79,6 +79,7 @@ const noActs: ReadonlySet<string> = new Set([
   "cluster",
   "effect",
   "load",
+  "capacity",
   ...labNotes,
   "node-added",
   ...processReports,

@@ -16,6 +16,7 @@ export const questionTitles = {
   "lost write": "Why was the write lost?",
   "stale read": "Why is this read stale?",
   "failed request": "Why did this request fail?",
+  "retried request": "Why was this request retried?",
   "waiting request": "Why is there no response yet?",
   "failed run": "Why did the run fail?",
   suspicion: "Why does it believe that?",

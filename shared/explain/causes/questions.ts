@@ -5,6 +5,7 @@ import { failureOf } from "../../trace/imported/imported.ts";
 import { explainerOf } from "../../kinds/questions.ts";
 import { reasonOf } from "../../trace/words/words.ts";
 import { actBehind } from "./acts.ts";
+import { attemptQuestions } from "./attempts.ts";
 import { claimedCause } from "./cause.ts";
 import { type Draft, type Inquiry, is, withGaps } from "../explanation.ts";
 import { explainFailure } from "./failure.ts";
@@ -15,7 +16,7 @@ import { lossesOf, rowQuestions } from "./row-questions.ts";
 import { explainReported } from "../failure.ts";
 import { reportsFailure } from "../../trace/proof.ts";
 import { readerOf } from "../../kinds/readers.ts";
-import { detailOf } from "../../events/typed.ts";
+import { detailOf, isLab } from "../../events/typed.ts";
 import { isFailureNote, isReply, isRequest, requestOf } from "../../trace/clients/requests.ts";
 import { isExit } from "../../trace/faults/processes.ts";
 
@@ -24,6 +25,7 @@ export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question
   reportsFailure(event)
     ? [{ kind: "failed run", event, explain: () => explainReported(inquiry.eventLog, event) }]
     : [
+        ...attemptQuestions(inquiry, event),
         ...rowQuestions(inquiry, event),
         ...questionsOf(inquiry, event),
         ...processQuestions(inquiry, event),
@@ -73,6 +75,7 @@ const ordinary: readonly Question["kind"][] = [
   "knowledge",
   "copies",
   "waiting request",
+  "retried request",
   "outage",
   "recovery",
 ];
@@ -93,6 +96,7 @@ export function* findingsOf(inquiry: Inquiry): Generator<number, Question[]> {
   const isOutcome = (event: RecordedEvent) =>
     isReply(event) ||
     isFailureNote(event) ||
+    isLab(event, "client-request") ||
     (isRequest(event) && !answered.has(requestOf(event))) ||
     failureOf(event) !== null ||
     losses.has(event.id);

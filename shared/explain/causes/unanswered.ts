@@ -5,9 +5,10 @@ import type { RecordedEvent } from "../../events/event.ts";
 import { blindSpot } from "../../trace/gaps.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
-import { isReply, isFailureNote, isUnanswered } from "../../trace/clients/requests.ts";
+import { isReply, isRequest, isFailureNote, isUnanswered } from "../../trace/clients/requests.ts";
 import { fieldOf } from "../../events/typed.ts";
 import { eventOf } from "./acts.ts";
+import { queueSentences } from "./attempts.ts";
 import { claimedCause } from "./cause.ts";
 import { type Draft, type Inquiry, is } from "../explanation.ts";
 import { obstacleSentences, outageOf, stallOf } from "./undelivered.ts";
@@ -65,6 +66,11 @@ export function explainUnanswered(
     events.find((each) => each.at <= sentAt) ?? eventLog.lab.findLast((each) => each.at <= sentAt) ?? end;
   const faults = [...stallOf(inquiry, node, from, end), ...stallOf(inquiry, node, end, end)];
   const [cause] = claimedCause(eventLog, faults, began);
+  const queued = queueSentences(eventLog, node, { from: sentAt, to: end.at }, events.find(isRequest));
+  if (isFailureNote(end) && cause === undefined && queued.length > 0) {
+    const sentences = [inquiry.tell(end), ...queued];
+    return { question: `Why did “${title}” fail?`, answer: sentences, sentences };
+  }
   if (isFailureNote(end) && (cause === undefined || !isUnanswered(end))) {
     const sentences = inquiry.inTime([...faults, ...events.map((each) => inquiry.tell(each))]);
     // The explainer of the node's kind knows more about a request that has arrived.

@@ -9,9 +9,10 @@ import { labLane, type RecordedEvent } from "../../events/event.ts";
 export class HandEvents {
   /** In the order in which they were recorded. */
   readonly kept: RecordedEvent[] = [];
-  /** The keys that the load has put or deleted, if it is left out. */
+  /** The keys that the load has put or deleted, if it is left out or has a configured client. */
   readonly loadKeys = new Set<string>();
   readonly #loadRequests = new Set<string | undefined>();
+  readonly #attempts = new Set<string | undefined>();
   #cluster: RecordedEvent | null = null;
   #hadLoad = false;
   #isByHand = false;
@@ -57,6 +58,7 @@ export class HandEvents {
       if (name === "cluster") this.#cluster ??= event;
       this.#isByHand = detailOf(event, "hand-mode").on ?? this.#isByHand;
       this.#hadLoad ||= detailOf(event, "load").running === true;
+      if (name === "client-request") return this.keepsLoad && this.#isWithinLimit(event);
       const { request: served } = detailOf(event, "hand-choice");
       if (served !== undefined && this.#loadRequests.has(served)) return false;
       return (
@@ -67,7 +69,7 @@ export class HandEvents {
     }
     if (type !== "local")
       return type === "send" && (name === "TELL" || (name === "REPAIR" && this.#isByHand));
-    if (this.keepsLoad) return this.#isWithinLimit(event);
+    if (this.keepsLoad) return !this.#isOfAttempt(event) && this.#isWithinLimit(event);
     if (name === "request" && request !== undefined && this.#isLoad(event)) {
       this.#loadRequests.add(request);
       if (op !== "get" && key !== undefined) this.loadKeys.add(key);
@@ -75,9 +77,19 @@ export class HandEvents {
     return !this.#loadRequests.has(request);
   }
 
+  /** The client's own event stands for all attempts of a request. */
+  #isOfAttempt(event: RecordedEvent): boolean {
+    const { request, op, key } = event;
+    if (detailOf(event, "request").attempt !== undefined) {
+      this.#attempts.add(request);
+      if (op !== "get" && key !== undefined) this.loadKeys.add(key);
+    }
+    return event.name === "queue" || this.#attempts.has(request);
+  }
+
   /** The request that is one too many is kept, so that the scenario can say where it ends. */
   #isWithinLimit({ name }: RecordedEvent): boolean {
-    if (name === "request") this.#requests += 1;
+    if (name === "request" || name === "client-request") this.#requests += 1;
     return this.#requests <= this.requestsMax + 1;
   }
 

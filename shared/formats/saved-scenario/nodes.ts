@@ -2,6 +2,7 @@
 import { isActOnNode } from "../../faults/table.ts";
 import { withoutAbsent } from "../../fields.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
+import { capacityIn } from "../../overload/capacity.ts";
 import type { Action } from "../../scenario/schema.ts";
 import { type DetailOf, fieldOf, typed } from "../../events/typed.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
@@ -44,6 +45,7 @@ class NodeReader {
     const machine = this.#machines.get(node);
     if (name === "cluster") for (const each of detail.nodes ?? []) this.#add(each as NodeId);
     else if (name === "note") this.#step(at, { name, value: detail.text ?? name });
+    else if (name === "capacity") this.#step(at, { name, value: capacityIn(detail) ?? "off" });
     else if (machine !== undefined) this.#seeOf(node, machine, event);
     else if (name === "node-added") {
       this.#add(node);

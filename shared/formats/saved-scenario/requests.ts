@@ -39,7 +39,8 @@ const skewMs = 5;
 /** A busy lab may record a failure this much later than it happened. */
 const lagMs = 1_000;
 
-export function requestsOf(events: readonly RecordedEvent[]): Requests {
+/** `retried`: those of a configured client. */
+export function requestsOf(events: readonly RecordedEvent[], retried: readonly Request[] = []): Requests {
   const byId = new Map<string | undefined, Request>();
   const replicas = new Replicas(events);
   let hasMoved = false;
@@ -73,7 +74,8 @@ export function requestsOf(events: readonly RecordedEvent[]): Requests {
     }
   const keys = new Set(byId.values().map(({ key }) => key));
   const held = new Map(keys.values().map((key) => [key, replicas.atEnd(key)]));
-  return { all: withEnded(asClientsSaw([...byId.values()], events), events), held, hasMoved };
+  const once = withEnded(asClientsSaw([...byId.values()], events), events);
+  return { all: [...once, ...retried].sort((a, b) => a.at - b.at), held, hasMoved };
 }
 
 /**

@@ -21,7 +21,8 @@ import { escapeLine } from "../../text/escape.ts";
 import { plural } from "../../text/phrases.ts";
 import { listed } from "../../text/listed.ts";
 import { elapsed } from "../../text/time.ts";
-import { detailOf, fieldOf } from "../../events/typed.ts";
+import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
+import { isRequest } from "../../trace/clients/requests.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../events/event.ts";
 import { labNotes } from "../../events/names.ts";
 import { Clients, compareSteps } from "./clients.ts";
@@ -32,6 +33,7 @@ import type { HandEvents } from "./hand-events.ts";
 import { networkSteps } from "./network.ts";
 import { nodeSteps } from "./nodes.ts";
 import { requestsOf } from "./requests.ts";
+import { retriedRequests, warnOfClients } from "./retried.ts";
 import { ruleSteps } from "./rules.ts";
 import { hasInterruption } from "./timetable.ts";
 import { closest, steady, type Trial } from "./trial.ts";
@@ -56,7 +58,7 @@ export interface SaveWish {
 const notesMax = 5;
 /** Besides the acts on one node: the events of the lab that become steps, are named in a note, or do nothing to a cluster. */
 const knownActs: ReadonlySet<string> = new Set(
-  `cluster load pace note node-added node-removed restart ${processReports.join(" ")}
+  `cluster load capacity pace note node-added node-removed restart ${processReports.join(" ")}
   disk disk-copy clock old-disk damage link partition heal rule end-rule call connected lease-ended property-broken
   hand-mode hand-choice hand-all hand-pass hand-passed stood-still ${labNotes.join(" ")}`.split(/\s+/),
 );
@@ -91,7 +93,8 @@ export function sessionParts(
     if (at !== undefined) actNotes.push(note);
   };
   const events = chosenEvents(hand, wish, warn);
-  const requests = requestsOf(events);
+  const requests = requestsOf(events, retriedRequests(events));
+  warnOfClients(events, requests.all, warn);
   const keys = new Set(requests.all.map(({ key }) => key));
   warnOfSession(hand, events, keys, warn);
   const clients = new Clients(dialectOf(cluster).recording?.(cluster), hand.hasOptions, warn);
@@ -202,7 +205,7 @@ function clusterOf({ cluster: event, kept }: HandEvents, { kind }: KindSaving): 
 }
 
 const keyOf = (event: RecordedEvent) =>
-  event.key ?? detailOf(event, "request-sent", "request-failed", "hand-choice").key;
+  event.key ?? detailOf(event, "request-sent", "request-failed", "client-request", "hand-choice").key;
 
 /** The events in the order of time, up to the end of the wish or of the cluster. */
 function chosenEvents(
@@ -216,7 +219,7 @@ function chosenEvents(
     .sort((a, b) => a.at - b.at || a.id - b.id);
   const events = inTime.filter((event) => key === undefined || (keyOf(event) ?? key) === key);
   const counted = keepsLoad ? inTime : events;
-  const tooMany = counted.filter(({ name }) => name === "request" || name === "raft-request")[requestsMax];
+  const tooMany = counted.filter((event) => isRequest(event) || isLab(event, "client-request"))[requestsMax];
   if (tooMany === undefined) return events;
   const advice = keepsLoad
     ? "Save it without the load to get the rest."

@@ -8,6 +8,7 @@ import type { RecordedEvent } from "../../events/event.ts";
 import { detailOf, isLab } from "../../events/typed.ts";
 import type { Plan, Scenario, Step } from "../../scenario/schema.ts";
 import { wallTimeIn } from "../../trace/demonstration/wall-time.ts";
+import { plannedClient } from "./retried.ts";
 import type { TimedStep } from "./types.ts";
 import { isExpiry, ofOwnClient } from "./waits.ts";
 
@@ -56,9 +57,10 @@ export function timetable(
     else steps.push({ at, background: true, do: actions.map((each) => ofOwnClient(each, steps.length)) });
   }
   const lastAt = Math.max(all.at(-1)!.at, ...all.map(endOf).filter(Number.isFinite));
+  const client = plannedClient(events);
   return {
     steps,
-    ...(operations.length > 0 && { planned: { faults: [], operations } }),
+    ...(operations.length > 0 && { planned: { faults: [], operations, ...(client && { client }) } }),
     end: Math.max(0, Math.ceil(pauseMs(lastAt, events.at(-1)!.at) / 100) * 100),
   };
 }

@@ -24,7 +24,8 @@ export const isReply = ({ name }: RecordedEvent): boolean => name === "reply" ||
 /** Whether the event only adds a client's view to a request. Earlier releases did not record these, so no verdict depends on them. */
 export const isClientNote = (event: RecordedEvent): boolean =>
   event.op === "lab" &&
-  (isLab(event, "request-ended", "client-times") || detailOf(event, "request-failed").call !== undefined);
+  (isLab(event, "request-ended", "client-times", "client-request") ||
+    detailOf(event, "request-failed").call !== undefined);
 
 /** Whether the lab says in this event that a request has failed for its client. */
 export const isFailureNote = (event: RecordedEvent): boolean =>
@@ -49,6 +50,7 @@ export const definiteErrors: ReadonlySet<string> = new Set([
   "not_leader",
   "compare_failed",
   "leaving",
+  "busy",
 ]);
 
 export interface FlowStep {

@@ -7,6 +7,7 @@
 import type { TimeMs } from "../../ids.ts";
 import type { TimeSpan } from "../search/subject.ts";
 import type { ProcessState } from "../faults/lifetimes.ts";
+import { type FailureCourse, failureCourseOf } from "./recovery.ts";
 
 /**
  * Who has seen how a request ended. "node": it may come from a client outside the lab. "old": the recording is older
@@ -27,6 +28,8 @@ export interface ClientOutcome {
   readonly isOk: boolean;
   /** A write that has not succeeded, and may have taken effect all the same. */
   readonly isUnknown?: true;
+  /** Only for a request of the retrying client. `node` and `state` are those of the last attempt. */
+  readonly attempts?: number;
   readonly witness: Witness;
   /** As in its row of the outline. */
   readonly events: readonly number[];
@@ -56,6 +59,10 @@ interface Percentiles {
 }
 
 export interface Figures extends RequestCount {
+  /** The attempts of its requests. Absent unless a configured client has made some. */
+  readonly attempts?: number;
+  /** Absent without a failure. */
+  readonly failures?: FailureCourse;
   /** By the node that was asked. */
   readonly byNode: Readonly<Record<string, RequestCount>>;
   /** The same, by the state of that node. It is "running" if the node ran for as long as the request lasted. */
@@ -142,8 +149,13 @@ export function figuresOf(facts: readonly Fact[], { from, to }: TimeSpan): Figur
     .sort((a, b) => a.at - b.at)
     .at(-1);
   const count = (wanted: AnomalyFact["kind"]) => within.filter(({ kind }) => kind === wanted).length;
+  const failures = failureCourseOf(outcomes, to);
   return {
     ...countOf(outcomes),
+    ...(outcomes.some(({ attempts }) => attempts !== undefined) && {
+      attempts: outcomes.reduce((sum, { attempts = 1 }) => sum + attempts, 0),
+    }),
+    ...(failures !== null && { failures }),
     byNode: countByNode(outcomes),
     byState: grouped(outcomes, ({ state }) => state ?? "running", countByNode),
     reads: percentilesOf(outcomes.filter(({ isOk, kind }) => isOk && kind === "read")),

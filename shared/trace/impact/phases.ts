@@ -2,6 +2,7 @@
 import type { TimeMs } from "../../ids.ts";
 import type { TimeSpan } from "../search/subject.ts";
 import type { Figures } from "./figures.ts";
+import type { Recovery } from "./recovery.ts";
 
 /** "Before" and "after" are at most so long. */
 const asideMsMax = 60_000;
@@ -35,6 +36,8 @@ export interface FaultImpact extends Pick<FaultPeriod, "sides">, Pick<Phases, "a
   readonly endedAt: TimeMs | null;
   /** The nodes that did not run throughout the time of its headline. */
   readonly unavailable: readonly string[];
+  /** Absent while it or an overlapping fault lasts, and where the requests do not tell. */
+  readonly recovery?: Recovery;
   /** The recording of a joined cluster lacks events of this time. */
   readonly hasGap?: boolean;
   /** It was over at once, like a wiped disk or the kill of a restart. */
@@ -45,6 +48,30 @@ export interface FaultImpact extends Pick<FaultPeriod, "sides">, Pick<Phases, "a
   readonly span: { readonly from: TimeMs; readonly to: TimeMs | null };
 }
 
+/** The first to begin and the last to end of faults that overlap, directly or through others. */
+export interface Outage {
+  readonly first: FaultPeriod;
+  readonly last: FaultPeriod;
+}
+
+/** `all` must be in the order of their beginning. */
+export function outagesOf(all: readonly FaultPeriod[]): Map<FaultPeriod, Outage> {
+  let outage: { first: FaultPeriod; last: FaultPeriod } | undefined;
+  return new Map(
+    all.map((period) => {
+      if (outage === undefined || !areOverlapping(outage.last, period))
+        outage = { first: period, last: period };
+      else if (period.to > outage.last.to) outage.last = period;
+      return [period, outage];
+    }),
+  );
+}
+
+function areOverlapping(a: TimeSpan, b: TimeSpan): boolean {
+  const reachMs = isOverAtOnce(a) || isOverAtOnce(b) ? togetherMs : 0;
+  return b.from < a.to + reachMs && a.from - reachMs < b.to;
+}
+
 /** "Before" and "after" reach to where another fault begins or ends, so that neither mixes two conditions. */
 export function phasesOf(fault: FaultPeriod, all: readonly FaultPeriod[]): Phases {
   const { from, to } = fault;
@@ -52,8 +79,7 @@ export function phasesOf(fault: FaultPeriod, all: readonly FaultPeriod[]): Phase
   let [first, last] = [from - asideMsMax, to + asideMsMax];
   for (const other of all) {
     if (other === fault) continue;
-    const reachMs = isOverAtOnce(fault) || isOverAtOnce(other) ? togetherMs : 0;
-    const overlaps = other.from < to + reachMs && from - reachMs < other.to;
+    const overlaps = areOverlapping(fault, other);
     if (overlaps) alongside.add(other.title);
     const marginMs = overlaps ? togetherMs : 0;
     for (const at of [other.from, other.to]) {

@@ -51,10 +51,27 @@ export interface ChartFault {
   readonly row?: string;
 }
 
+/** Requests and attempts count in the column in which they began. Each request has one attempt that is no retry. */
+export interface ThroughputColumn extends ChartCount {
+  readonly retries: number;
+  /** The longest request queue of any node. */
+  readonly queue: number;
+  /** The requests a second that the running nodes admit together. Null without a limit. */
+  readonly capacity: number | null;
+}
+
+export interface ThroughputSums {
+  readonly columnMs: number;
+  /** Without gaps, from the origin of the requests' sums. */
+  readonly columns: readonly ThroughputColumn[];
+}
+
 /** All that the window's chart shows. It is plain JSON. */
 export interface SessionChart {
   readonly span: TimeSpan;
   readonly sums: RequestSums<ClientOutcome>;
+  /** Present if the session has had a configured client or a capacity. */
+  readonly throughput?: ThroughputSums;
   readonly faults: readonly ChartFault[];
   readonly conditions: readonly Condition[];
   readonly witnesses: readonly Witness[];

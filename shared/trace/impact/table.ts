@@ -7,6 +7,7 @@ import { duration } from "../../text/time.ts";
 import { nodesLabel } from "../faults/labels.ts";
 import type { Figures, RequestCount } from "./figures.ts";
 import type { FaultImpact } from "./phases.ts";
+import { describeOverload, describeRecovery } from "./recovery.ts";
 import { countAt, groupLabel, groupsOf, type NodeGroup } from "./groups.ts";
 
 /** Of fewer requests, a share is given as two counts. */
@@ -54,6 +55,9 @@ export const anomalyLabels = [
 
 const describeUnknown = ({ unknown }: RequestCount): string => withCommas(unknown);
 
+export const describeAttempts = ({ requests, attempts = requests }: Figures): string =>
+  requests === 0 ? none : (attempts / requests).toFixed(1);
+
 /** Most anomalies have a row only if one was found, because not every kind of node is searched for them. */
 function rowsOf(
   columns: readonly Figures[],
@@ -84,6 +88,9 @@ function rowsOf(
     row("requests", ({ requests }) => withCommas(requests)),
     badRow("failed", ({ failed }) => failed),
     ...groups.map((group) => partRow(group, describeShare, true)),
+    ...(columns.some(({ attempts }) => attempts !== undefined)
+      ? [row("attempts per request", describeAttempts)]
+      : []),
     ...(inDoubt.length > 0 ? [row("outcome unknown", describeUnknown)] : []),
     ...inDoubt.map((group) => partRow(group, describeUnknown, false)),
     ...(["reads", "writes"] as const)
@@ -114,6 +121,7 @@ function countOf({ during, after, isBrief = false }: FaultImpact): Omit<RequestC
 /** "19 % failed", for the end of a fault's row. Null when none has. A share of the calm after a brief fault would say little. */
 export function impactSummary(impact: FaultImpact): string | null {
   const count = countOf(impact);
+  if (impact.recovery?.isRecovered === false) return "not recovered";
   if (count.failed === 0 || isOfExcerpt(impact)) return null;
   return `${impact.isBrief === true ? withCommas(count.failed) : describeShare(count)} failed`;
 }
@@ -139,7 +147,12 @@ function headlineOf(impact: FaultImpact): string {
     isBrief || count.requests < percentFrom
       ? `${withCommas(count.failed)} of ${counted(count.requests, noun)}`
       : `${describeShare(count)} of the ${noun}s`;
-  return `${count.failed === 0 ? `No ${noun}` : share} failed ${when}.${unseen === null ? "" : ` ${unseen}`}`;
+  const { recovery, alongside } = impact;
+  return [
+    `${count.failed === 0 ? `No ${noun}` : share} failed ${when}.`,
+    ...(unseen === null ? [] : [unseen]),
+    ...(recovery?.isRecovered === false ? [describeRecovery(recovery, alongside.length > 0)] : []),
+  ].join(" ");
 }
 
 export const caveats = {
@@ -151,10 +164,18 @@ export const caveats = {
   old: ["This older recording has the nodes' view. It may lack requests to a node that was down or paused."],
 } as const;
 
-function notesOf({ alongside, after, endedAt, unavailable }: FaultImpact): string[] {
+function notesOf({ alongside, after, endedAt, unavailable, recovery }: FaultImpact): string[] {
   const more = alongside.length - namedMax;
   const others = [...alongside.slice(0, namedMax), ...(more > 0 ? [`and ${more} more`] : [])];
-  if (others.length > 0) return [`It overlaps with: ${others.join("; ")}.`];
+  const overlap = others.length > 0 ? [`It overlaps with: ${others.join("; ")}.`] : [];
+  if (recovery !== undefined) {
+    // The headline says that a cluster has not recovered.
+    const note = recovery.isRecovered
+      ? describeRecovery(recovery, overlap.length > 0)
+      : describeOverload(recovery);
+    return [...(note === null ? [] : [note]), ...overlap];
+  }
+  if (overlap.length > 0) return overlap;
   // A node that resumes records the requests that waited for it as if they began then.
   if (after?.lastFailedAt == null || describeUnseen([after], unavailable) !== null) return [];
   return [`The last failed request began ${duration(after.lastFailedAt - endedAt!)} after the fault ended.`];

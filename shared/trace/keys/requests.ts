@@ -67,15 +67,14 @@ const errors: ReadonlyMap<string, string> = new Map([
   ["quorum_not_met", "no quorum"],
 ]);
 
+export const describeRefusal = (error: string): string => errors.get(error) ?? error.replaceAll("_", " ");
+
 const describeSiblings = (values: readonly string[]): string =>
   (values.length > 1 ? `${values.length} siblings: ` : "") + values.map(visible).join(" | ");
 
 /** What the client was told. `describeValues` gets the values of a read that has found some. */
 export function keyOutcome(reply: RecordedEvent, describeValues = describeSiblings): string {
-  if (fieldOf(reply, "ok") !== true) {
-    const error = fieldOf(reply, "error") ?? "failed";
-    return errors.get(error) ?? error.replaceAll("_", " ");
-  }
+  if (fieldOf(reply, "ok") !== true) return describeRefusal(fieldOf(reply, "error") ?? "failed");
   const values = valuesRead(reply);
   if (values === undefined) return "ok";
   return values.length === 0 ? "nothing" : describeValues(values);

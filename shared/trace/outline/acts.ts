@@ -3,6 +3,7 @@ import { describeDiskFaults } from "../../faults/describe-disk.ts";
 import { describeLink } from "../../faults/describe-network.ts";
 import { chipOf, faultEvent, faultSentence } from "../../faults/table.ts";
 import { memoise } from "../../memoise.ts";
+import { capacityIn, describeCapacity } from "../../overload/capacity.ts";
 import { capitalised } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { faultLabel } from "../faults/labels.ts";
@@ -165,6 +166,8 @@ function otherAct(event: RecordedEvent, node: string): Act | null {
       return { kind: "note", title: detail.text ?? "A note" };
     case "pace":
       return { kind: "note", title: `Switched to ${detail.pace === "slow" ? "slow motion" : "real speed"}` };
+    case "capacity":
+      return { kind: "note", title: capitalised(describeCapacity(capacityIn(detail))) };
     case "compare":
       return { kind: "note", title: comparisonTitle(node, detail.with), isChosen: true };
     case "disconnected":

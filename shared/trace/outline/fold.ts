@@ -22,6 +22,8 @@ import { Journal } from "./journal.ts";
 import type { Parts, Watcher } from "./kind.ts";
 import { Loads } from "./loads.ts";
 import { Requests } from "./requests.ts";
+import { RetriedRequests } from "./retried-requests.ts";
+import { Throughput } from "./throughput.ts";
 import { Revisions } from "./revisions.ts";
 import { rowOf, Rows } from "./rows.ts";
 import { HandMode } from "./hand-mode.ts";
@@ -72,6 +74,8 @@ export class OutlineFold {
   readonly #parts: Parts;
   readonly #watchers: readonly Watcher[];
   readonly #handRows: HandRows;
+  readonly #retried: RetriedRequests;
+  readonly #throughput: Throughput;
   readonly #names: ReadonlySet<string>;
   readonly #revisions: Revisions;
   #waiting: RecordedEvent[] = [];
@@ -94,7 +98,8 @@ export class OutlineFold {
     const loads = new Loads(journal, rows, kind, cluster, hand);
     const stream = new FaultStream(journal);
     const requests = new Requests(journal, rows, loads, kind, hand, this.facts, stream);
-    this.#impacts = new Impacts(journal, rows, this.facts, stream, kind.findsStaleReads === true);
+    const throughput = (this.#throughput = new Throughput(journal, stream, first.at));
+    this.#impacts = new Impacts(journal, rows, this.facts, stream, throughput, kind.findsStaleReads === true);
     const faults = new Faults(journal, rows, loads, this.#impacts, stream, first);
     this.#parts = {
       cluster,
@@ -107,19 +112,22 @@ export class OutlineFold {
       findings: new Findings(journal, rows, this.facts),
     };
     this.#handRows = new HandRows(this.#parts);
+    this.#retried = new RetriedRequests(this.#parts, loads, this.facts, kind);
     this.#watchers = [
       hand,
       requests,
+      this.#retried,
+      throughput,
       faults,
       this.#handRows,
       reportWatcher(this.#parts),
       ...kind.watchers(this.#parts),
     ];
-    this.#names = new Set([...kind.names, "stop", "misbehaved"]);
+    this.#names = new Set([...kind.names, "stop", "misbehaved", "queue"]);
     this.#revisions = revisions;
   }
 
-  get impacts(): Pick<Impacts, "periods" | "commanded" | "unavailableDuring"> {
+  get impacts(): Pick<Impacts, "periods" | "commanded" | "unavailableDuring" | "aftermathOf"> {
     return this.#impacts;
   }
 
@@ -167,8 +175,11 @@ export class OutlineFold {
   /** The chart of requests. It is summed anew with each call. */
   chart(): SessionChart {
     this.#catchUp();
+    const summed = this.facts.summed(this.#span.to);
+    const throughput = this.#throughput.summed(summed.sums, this.#span.to);
     return {
-      ...this.facts.summed(this.#span.to),
+      ...summed,
+      ...(throughput && { throughput }),
       span: { ...this.#span },
       faults: this.#impacts.charted,
       conditions: conditionsOf(this.#conditionEvents.sort(timeOrder)),
@@ -208,8 +219,15 @@ export class OutlineFold {
       for (const watcher of this.#watchers) watcher.pass?.(1_000 * second);
     }
     const isChange = this.#parts.stream.take(event);
-    if (this.#matters(event)) for (const watcher of this.#watchers) watcher.take(event);
+    if (this.#matters(event)) this.#show(event);
     else if (isOfConsensus(event)) this.#handRows.take(event);
     if (isChange) this.#parts.faults.followModel(event);
+  }
+
+  #show(event: RecordedEvent): void {
+    if (this.#retried.holdsBack(event)) return;
+    const released = this.#retried.release(event);
+    if (released !== undefined) for (const watcher of this.#watchers) watcher.take(released);
+    for (const watcher of this.#watchers) watcher.take(event);
   }
 }

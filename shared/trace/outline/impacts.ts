@@ -2,7 +2,17 @@
 import type { TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
-import { type FaultPeriod, type Phases, phasesOf, isOverAtOnce } from "../impact/phases.ts";
+import type { Figures } from "../impact/figures.ts";
+import {
+  type FaultPeriod,
+  isOverAtOnce,
+  type Outage,
+  outagesOf,
+  type Phases,
+  phasesOf,
+} from "../impact/phases.ts";
+import { type Recovery, recoveryOf } from "../impact/recovery.ts";
+import type { Throughput } from "./throughput.ts";
 import type { ChartFault } from "../impact/sums.ts";
 import { actOf } from "./acts.ts";
 import type { Facts } from "./facts.ts";
@@ -31,9 +41,19 @@ export class Impacts {
   readonly #gaps: Table<number, TimeSpan>;
   #phased: readonly FaultPeriod[] = [];
   #phases = new Map<FaultPeriod, Phases>();
+  #outages = new Map<FaultPeriod, Outage>();
+  readonly #throughput: Throughput;
   readonly #made = new WeakMap<OutlineRow, { from: readonly unknown[]; row: OutlineRow }>();
 
-  constructor(journal: Journal, rows: Rows, facts: Facts, stream: FaultStream, findsStaleReads: boolean) {
+  constructor(
+    journal: Journal,
+    rows: Rows,
+    facts: Facts,
+    stream: FaultStream,
+    throughput: Throughput,
+    findsStaleReads: boolean,
+  ) {
+    this.#throughput = throughput;
     this.#stream = stream;
     this.#commanded = journal.table();
     this.#findsStaleReads = findsStaleReads;
@@ -104,9 +124,27 @@ export class Impacts {
     const periods = inOrder(this.#periods);
     if (!areSame(periods, this.#phased)) {
       this.#phased = periods;
+      this.#outages = outagesOf(periods);
       this.#phases = new Map(periods.map((period) => [period, this.#phasesOf(period)]));
     }
     return rows.map((row) => (row.kind === "fault" ? this.#withImpact(row) : row));
+  }
+
+  /** What followed the fault and those that overlap it. Null while one lasts. It is valid after `addTo`. */
+  aftermathOf(period: FaultPeriod): { readonly after: Figures; readonly recovery: Recovery | null } | null {
+    const { first, last } = this.#outages.get(period)!;
+    const figuresOf = (each: FaultPeriod, phase: "before" | "during" | "after"): Figures | null => {
+      const span = this.#phases.get(each)![phase];
+      return span && this.#facts.figures(span);
+    };
+    const [before, during, after] = [
+      figuresOf(first, "before"),
+      figuresOf(period, "during"),
+      figuresOf(last, "after"),
+    ];
+    if (before === null || during === null || after === null) return null;
+    const capacityDuring = (span: TimeSpan) => this.#throughput.capacityDuring(span);
+    return { after, recovery: recoveryOf({ before, during, after, endedAt: last.to, capacityDuring }) };
   }
 
   /** Keeps the object of phases that have not changed, and with it their figures. */
@@ -132,7 +170,9 @@ export class Impacts {
       from: period.from,
       to: isBrief ? phases.after!.to : period.to,
     });
-    const [from, known] = [[before, during, after, hasGap, unavailable.join()], this.#made.get(row)];
+    const recovery = hasGap ? null : (this.aftermathOf(period)?.recovery ?? null);
+    const from = [before, during, after, hasGap, unavailable.join(), JSON.stringify(recovery)];
+    const known = this.#made.get(row);
     if (known !== undefined && areSame(known.from, from)) return known.row;
     const endedAt = after && period.to;
     const span = { from: phases.before.from, to: phases.after?.to ?? null };
@@ -147,6 +187,7 @@ export class Impacts {
         unavailable,
         sides: period.sides,
         alongside: phases.alongside,
+        ...(recovery !== null && { recovery }),
         ...(isBrief && { isBrief }),
         ...(hasGap && { hasGap }),
         ...(this.#findsStaleReads && { findsStaleReads: true }),

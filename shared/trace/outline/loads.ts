@@ -121,12 +121,17 @@ export class Loads {
     return isRecent || event.op === "lab" ? id : this.#begin("demonstration", event);
   }
 
+  /** The row for a request that says that it belongs to the load. */
+  ofLoad(asked: RecordedEvent): string {
+    return this.#latest.get("marked") ?? this.#begin("marked", asked);
+  }
+
   /** The row that a new request is folded into. `fold` is called for earlier ones that turn out to belong to it. */
   parentOf(asked: RecordedEvent, fold: (earlier: RecordedEvent, parent: string) => void): string | undefined {
     if (this.#isByHand(asked)) return undefined;
     const isUnmarked = this.#isRunning.value && !hasMarkedLoad(this.#cluster);
     if (this.#kind.isOfLoad(asked, this.#latest.all.has("marked")) || (isUnmarked && looksLikeOldLoad(asked)))
-      return this.#latest.get("marked") ?? this.#begin("marked", asked);
+      return this.ofLoad(asked);
     const demonstration = this.demonstrationOf(asked);
     if (demonstration !== undefined || (asked.op === "lab" && !isClientNote(asked))) return demonstration;
     // By hand, each request is a step, and keeps its own row.

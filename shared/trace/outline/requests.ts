@@ -68,6 +68,8 @@ export interface Request {
   readonly waited?: TimeSpan;
   /** What became of a write apart from its answer: "overwritten". It follows the outcome in its row. */
   readonly sequel?: string | undefined;
+  /** The id of an attempt of the retrying client. It is only followed: its row and outcome are ./retried-requests.ts'. */
+  readonly attempt?: string;
   /** Whether it may get a sequel long after its answer. */
   readonly awaitsSequel?: true;
 }
@@ -87,7 +89,7 @@ function isOfType(asked: RecordedEvent, type: string): boolean {
 
 /** Whether the lab's `note` may be about this request. A joined node of an earlier release records no client. */
 function areAlike(asked: RecordedEvent, note: RecordedEvent): boolean {
-  if (nodeAsked(asked) !== nodeAsked(note)) return false;
+  if (nodeAsked(asked) !== nodeAsked(note) || fieldOf(asked, "attempt") !== undefined) return false;
   const { request, type } = detailOf(note, "request-ended");
   if (request !== undefined) return request === asked.request;
   if (type !== undefined) return isOfType(asked, type);
@@ -191,6 +193,11 @@ export class Requests {
     this.#ofFirstClient = journal.table();
   }
 
+  /** True for the events of a page that leaves requests out. */
+  get isExcerpt(): boolean {
+    return this.#outcomes.value === "part";
+  }
+
   /** The recent request that an event belongs to. */
   of(event: RecordedEvent): Request | undefined {
     return this.withId(requestOf(event));
@@ -230,10 +237,12 @@ export class Requests {
       const { size } = table.all;
       const limits = { ...followedMs, ...(size > followedMax && { answered: clientWaitMs }) };
       table.deleteIf(
-        ({ status, reply, to, awaitsSequel }) =>
+        ({ status, reply, to, awaitsSequel, attempt }) =>
           status !== "pending" &&
           this.#hand.ageMs(to, now) >
-            (size > crowdedMax ? timesDueMs : limits[reply && !awaitsSequel ? "answered" : "unanswered"]),
+            (size > crowdedMax
+              ? timesDueMs
+              : limits[(reply && !awaitsSequel) || attempt ? "answered" : "unanswered"]),
       );
     }
   }
@@ -357,7 +366,9 @@ export class Requests {
   }
 
   #begin(asked: RecordedEvent, at: TimeMs): Request {
-    const parent = this.#loads.parentOf(asked, this.#fold);
+    const attempt = fieldOf(asked, "attempt");
+    const parent =
+      attempt === undefined ? this.#loads.parentOf(asked, this.#fold) : this.#loads.ofLoad(asked);
     const id = `request-${asked.id}`;
     const request = {
       id,
@@ -369,8 +380,9 @@ export class Requests {
       first: asked,
       reply: undefined,
       givenUp: undefined,
+      ...(attempt !== undefined && { attempt }),
     } as const;
-    this.buckets.count("requests", at, 1);
+    if (attempt === undefined) this.buckets.count("requests", at, 1);
     this.#put(request);
     return request;
   }
@@ -384,6 +396,7 @@ export class Requests {
     const { id, parent, at, asked, status } = request;
     if (asked.node === labLane) this.#sent.set(id, request);
     else this.#recorded.set(requestOf(asked) ?? id, request);
+    if (request.attempt !== undefined) return;
     const failed = Number(status === "failed");
     const more = failed - Number(before?.status === "failed");
     if (more !== 0) this.buckets.count("failed", at, more);

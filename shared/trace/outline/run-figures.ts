@@ -2,6 +2,7 @@
 import type { RecordedEvent } from "../../events/event.ts";
 import { type Figures, figuresOf } from "../impact/figures.ts";
 import { type FaultPeriod, type Phases, phasesOf } from "../impact/phases.ts";
+import type { Recovery } from "../impact/recovery.ts";
 import { OutlineFold } from "./fold.ts";
 
 interface FaultFigures extends Pick<FaultPeriod, "title" | "sides">, Pick<Phases, "alongside"> {
@@ -13,6 +14,10 @@ interface IntervalFigures extends FaultFigures {
   readonly durationMs: number | null;
   /** The nodes that did not run throughout it. */
   readonly unavailable: readonly string[];
+  /** The time after it and the faults that overlap it. Absent if one of them lasted to the end of the run. */
+  readonly after?: Figures;
+  /** Absent where the requests do not tell. */
+  readonly recovery?: Recovery;
 }
 
 /** It is plain JSON. */
@@ -45,10 +50,15 @@ export function figuresOfFold(fold: OutlineFold): RunFigures {
   return {
     whole: figuresOf(facts, { from: -Infinity, to: Infinity }),
     faults: commanded.map((period) => ofFault(period, commanded)),
-    intervals: periods.map((period) => ({
-      ...ofFault(period, periods),
-      durationMs: period.to === Infinity ? null : period.to - period.from,
-      unavailable: fold.impacts.unavailableDuring(period),
-    })),
+    intervals: periods.map((period) => {
+      const { after, recovery } = fold.impacts.aftermathOf(period) ?? {};
+      return {
+        ...ofFault(period, periods),
+        durationMs: period.to === Infinity ? null : period.to - period.from,
+        unavailable: fold.impacts.unavailableDuring(period),
+        ...(after && { after }),
+        ...(recovery && { recovery }),
+      };
+    }),
   };
 }

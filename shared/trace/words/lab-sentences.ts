@@ -1,5 +1,6 @@
 /** Describes each of the lab's own events in one sentence. Those of faults have theirs in the table of faults. */
 import { faultSentence } from "../../faults/table.ts";
+import { capacityIn, describeCapacity } from "../../overload/capacity.ts";
 import { listed } from "../../text/listed.ts";
 import { plural } from "../../text/phrases.ts";
 import { number, text } from "../../events/detail.ts";
@@ -46,6 +47,17 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return detail.running === true
         ? `The lab started a load of ${plural(detail.opsPerSecond ?? 0, "request")} a second${detail.to === "all" ? ", also to paused and dead nodes" : ""}.`
         : "The lab stopped the load.";
+    case "capacity": {
+      const capacity = capacityIn(detail);
+      return capacity === null
+        ? "The lab removed the capacity limit."
+        : `The lab set a limit: ${describeCapacity(capacity)}.`;
+    }
+    case "client-request": {
+      const attempts = detail.attempts ?? [];
+      const end = attempts.at(-1)?.error === undefined ? "succeeded" : "failed";
+      return `The request “${sentTitle(event)}” ${end} after ${duration(detail.ms ?? 0)} and ${plural(attempts.length, "attempt")}.`;
+    }
     case "load-skipped":
       return `The load skipped ${plural(detail.count ?? 0, "request")}, because too many were in flight.`;
     case "settings":

@@ -19,6 +19,8 @@ import { writtenSentence } from "../imported/written.ts";
 import { detailOf, fieldOf, typed } from "../../events/typed.ts";
 import { waitsByHand } from "../hand.ts";
 
+import { plural } from "../../text/phrases.ts";
+
 export { stepText } from "./lab-sentences.ts";
 
 export function sentenceOf(event: RecordedEvent, eventLog: EventLog): string {
@@ -95,6 +97,10 @@ function localSentence(event: RecordedEvent, eventLog: EventLog): string {
     }
     case "stored":
       return `${node} stored ${versionText(event) ?? "a version"} for ${key ?? "a key"}.`;
+    case "queue": {
+      const rejected = detail.rejected ? `, and it rejected ${plural(detail.rejected, "request")}` : "";
+      return `In the last second, up to ${plural(detail.longest ?? 0, "request")} waited in the queue of ${event.node}${rejected}.`;
+    }
     case "stranger":
       return `${node} refused a connection from ${detail.from ?? "a stranger"}: ${detail.reason ?? "no reason given"}.`;
     default:

@@ -46,6 +46,8 @@ const ofLab: { readonly [Name in keyof LabEventDetails]: Detail } = {
   clock: { node: "A", offset: -5_000, drift: 0 },
   "load-skipped": { count: 3 },
   load: { running: true, opsPerSecond: 20 },
+  capacity: { rate: 20, queue: 10 },
+  "client-request": { id: "1", op: "get", key: "k", ms: 5, attempts: [{ node: "A", afterMs: 0, ms: 5 }] },
   pace: { pace: "slow" },
   "hand-mode": { on: true },
   "hand-choice": { choice: "drop", words: "copy", from: "A", to: "B", key: "cart" },

@@ -1,0 +1,38 @@
+/** A request of the retrying client, as its event "client-request" records it. */
+import type { RecordedEvent } from "../../events/event.ts";
+import { detailOf } from "../../events/typed.ts";
+import type { TimeMs } from "../../ids.ts";
+import { attemptId } from "../../overload/retrying.ts";
+import type { TimeSpan } from "../search/subject.ts";
+
+export interface RecordedAttempt extends TimeSpan {
+  /** The field `attempt` of the node's "request". */
+  readonly id: string;
+  readonly node: string;
+  /** Undefined if it has succeeded. */
+  readonly error: string | undefined;
+  readonly isAbandoned: boolean;
+  /** It is a write that has not succeeded, and may take effect all the same. */
+  readonly isUnknown: boolean;
+}
+
+export const beginningOf = (event: RecordedEvent): TimeMs =>
+  event.at - (detailOf(event, "client-request").ms ?? 0);
+
+/** Empty for any other event. */
+export function attemptsOf(event: RecordedEvent): RecordedAttempt[] {
+  const { id = "", attempts = [] } = detailOf(event, "client-request");
+  const beganAt = beginningOf(event);
+  return attempts.map(({ node = "a node", afterMs = 0, ms = 0, error, abandoned, unknown }, index) => ({
+    id: attemptId(id, index + 1),
+    node,
+    from: beganAt + afterMs,
+    to: beganAt + afterMs + ms,
+    error,
+    isAbandoned: abandoned === true,
+    isUnknown: unknown === true,
+  }));
+}
+
+export const isUnansweredAttempt = ({ isAbandoned, error }: RecordedAttempt): boolean =>
+  isAbandoned || error === "unreachable";

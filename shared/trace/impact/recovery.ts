@@ -1,0 +1,134 @@
+/**
+ * Whether and when the clients' requests stopped failing after a fault. It is measured from the end of the last fault
+ * that overlaps it.
+ *
+ * A failure is isolated if the 20 requests before it succeeded. Such a failure does not prolong a recovery, or one slow
+ * flush would. A cluster has not recovered if a quarter of the last 20 requests to end have failed. They are taken by
+ * their ends, because failures take longer, so that the newest ones of a live session are missing yet.
+ */
+import type { TimeMs } from "../../ids.ts";
+import { duration } from "../../text/time.ts";
+import type { TimeSpan } from "../search/subject.ts";
+
+interface Outcome {
+  readonly at: TimeMs;
+  readonly endedAt: TimeMs;
+  readonly isOk: boolean;
+}
+
+/** The part of `Figures` that a recovery is judged by. */
+interface Figures {
+  readonly requests: number;
+  readonly failed: number;
+  readonly attempts?: number;
+  readonly failures?: FailureCourse;
+  readonly witness: string;
+}
+
+const streak = 20;
+const persistingMin = 5;
+/** So many requests must have followed before a recovery is claimed. */
+const successesMin = 10;
+/** With this share of failures before a fault, failures after it say nothing about its recovery. */
+const baselineShareMax = 0.05;
+
+/** How the failures of a span went on. */
+export interface FailureCourse {
+  /** When the last failure that is not isolated began. Null if all are isolated. */
+  readonly until: TimeMs | null;
+  /** The requests that began after it, and the isolated failures among them. */
+  readonly later: { readonly requests: number; readonly failed: number };
+  readonly persists: boolean;
+}
+
+/** Null without a failure. A request that outlasts the span is left out, because the next fault may have met it. */
+export function failureCourseOf(all: readonly Outcome[], to: TimeMs): FailureCourse | null {
+  if (all.every(({ isOk }) => isOk)) return null;
+  const outcomes = all.filter(({ endedAt }) => endedAt < to).sort((a, b) => a.at - b.at);
+  let [previous, last] = [-1, -1];
+  for (const [index, { isOk }] of outcomes.entries()) {
+    if (isOk) continue;
+    if (index - previous <= streak) last = index;
+    previous = index;
+  }
+  const failedIn = (some: readonly Outcome[]): number => some.filter(({ isOk }) => !isOk).length;
+  const later = outcomes.slice(last + 1);
+  return {
+    until: outcomes[last]?.at ?? null,
+    later: { requests: later.length, failed: failedIn(later) },
+    persists: failedIn(outcomes.toSorted((a, b) => a.endedAt - b.endedAt).slice(-streak)) >= persistingMin,
+  };
+}
+
+/** It is plain JSON. */
+export interface Recovery {
+  readonly isRecovered: boolean;
+  /** From the end of the fault to the beginning of the last failed request. 0 if none has failed. */
+  readonly ms: number;
+  /** Failures after a recovery. */
+  readonly isolated: number;
+  /** Before a recovery, with retries: the share of the attempts that were retries. */
+  readonly retryShare?: number;
+  /** The same with a capacity: the attempts, as a multiple of what the nodes could admit. */
+  readonly overload?: number;
+}
+
+export interface RecoveryFacts {
+  readonly before: Figures;
+  readonly during: Figures;
+  readonly after: Figures;
+  readonly endedAt: TimeMs;
+  /** The requests a second that the nodes admit together; null if that is not one number. */
+  readonly capacityDuring: (span: TimeSpan) => number | null;
+}
+
+/** Null if the fault has cost no request, or if the requests do not tell. */
+export function recoveryOf({
+  before,
+  during,
+  after,
+  endedAt,
+  capacityDuring,
+}: RecoveryFacts): Recovery | null {
+  const { requests, attempts = requests, failures, witness } = after;
+  const { until = null, later = { requests, failed: 0 }, persists = false } = failures ?? {};
+  if (before.failed >= Math.max(persistingMin, baselineShareMax * before.requests)) return null;
+  if (witness !== "client" || (during.failed === 0 && until === null)) return null;
+  const ms = until === null ? 0 : until - endedAt;
+  if (!persists)
+    return later.requests < successesMin ? null : { isRecovered: true, ms, isolated: later.failed };
+  const capacity = ms >= 1_000 ? capacityDuring({ from: endedAt, to: endedAt + ms }) : null;
+  const perSecond = ((attempts * (requests - later.requests)) / requests / ms) * 1_000;
+  return {
+    isRecovered: false,
+    ms,
+    isolated: 0,
+    ...(attempts > requests && { retryShare: 1 - requests / attempts }),
+    ...(capacity !== null && capacity > 0 && { overload: perSecond / capacity }),
+  };
+}
+
+/** A recovery is known only to the time between two requests. */
+export const describeRecoveryMs = (ms: number): string =>
+  duration(
+    ms < 1_000 ? Math.ceil(ms) : ms < 10_000 ? Math.round(ms / 100) * 100 : Math.round(ms / 1_000) * 1_000,
+  );
+
+/** `hasOverlap`: the time counts from the end of another fault, or of this one if that is later. */
+export function describeRecovery({ isRecovered, ms, isolated }: Recovery, hasOverlap: boolean): string {
+  const end = hasOverlap ? "the last overlapping fault ended" : "the fault ended";
+  const time = describeRecoveryMs(ms);
+  if (!isRecovered) return `The cluster had not recovered ${time} after ${end}.`;
+  const failed = isolated === 0 ? "no request failed" : "only isolated requests failed";
+  if (ms === 0) return `Recovery was immediate: ${failed} after ${end}.`;
+  return `Recovery took ${time}${hasOverlap ? ` after ${end}` : ""}. From then on, ${failed}.`;
+}
+
+/** Null unless retries or a capacity say why the cluster has not recovered. */
+export function describeOverload({ retryShare, overload }: Recovery): string | null {
+  const retries = retryShare === undefined ? undefined : `${Math.round(100 * retryShare)} %`;
+  if (overload === undefined)
+    return retries === undefined ? null : `Since then, ${retries} of the attempts were retries.`;
+  const load = `Since then, clients made ${overload.toFixed(1)} times as many attempts as the nodes could admit.`;
+  return retries === undefined ? load : `${load} ${retries} of them were retries.`;
+}
