@@ -43,7 +43,7 @@ export function studio(options: StudioOptions): StudioMaker {
     const runs = new Runs(tools, worlds);
     const unseen = new Runs(tools, worlds);
     const hunts = new Hunts(tools, options.version, options.huntWorkerEntry);
-    const experiments = labExperiments(tools, library, dirname(options.huntWorkerEntry), options.version);
+    const experiments = labExperiments(tools, library, dirname(options.huntWorkerEntry), options);
     const ofKinds = kindStudios(tools, options);
     return {
       get state() {

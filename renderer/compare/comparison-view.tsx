@@ -76,7 +76,10 @@ export function ComparisonView({ shown }: { readonly shown: Shown }) {
         <IconButton icon={X} label="Close the comparison" keys="Escape" onClick={closeComparison} />
       </header>
       {isTable ? (
-        <SideBySideView table={table} actions={[{ label: "Open this run", run: open }]} />
+        <SideBySideView
+          table={table}
+          actionsOf={(column) => [{ label: "Open this run", run: () => open(column) }]}
+        />
       ) : (
         <Differences shown={shown} />
       )}

@@ -1,7 +1,7 @@
 /** The window's part of an experiment: whether its table is open, and what can be done with a column. The lab runs it. */
 import { create } from "zustand";
 import type { CommandParams } from "../../shared/contract/contract.ts";
-import type { Experiment } from "../../shared/contract/experiment.ts";
+import type { Experiment, ExperimentState } from "../../shared/contract/experiment.ts";
 import { showFailure } from "../base/allow-code.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { saveText } from "../base/host/save.ts";
@@ -52,11 +52,16 @@ export async function startExperiment(started: Start): Promise<void> {
 
 export const cancelExperiment = (): void => void labStore.getState().run("experiment.cancel", {});
 
+export const isRunning = (state: ExperimentState | null | undefined): boolean =>
+  state?.status === "running" || state?.real?.status === "running";
+
+export const runColumn = (column: number): void => void labStore.getState().run("experiment.run", { column });
+
 /** Stops a plan or a recording that nobody waits for any more, unless that would stop a running experiment too. */
 export function abandonWork(): void {
   const { lab } = labStore.getState();
   useExperimenting.setState({ opening: null });
-  if (lab?.studio.experiment?.status !== "running") cancelExperiment();
+  if (!isRunning(lab?.studio.experiment)) cancelExperiment();
 }
 
 async function readResult(): Promise<void> {
@@ -71,7 +76,8 @@ export function watchExperiment(): () => void {
     const [is, was] = [now.lab?.studio.experiment, before.lab?.studio.experiment];
     if (now.place !== before.place || now.mode !== before.mode || (was != null && is == null))
       closeExperiment();
-    else if (is?.done !== was?.done || is?.status !== was?.status) void readResult();
+    else if (is?.done !== was?.done || is?.status !== was?.status || is?.real?.status !== was?.real?.status)
+      void readResult();
   });
 }
 

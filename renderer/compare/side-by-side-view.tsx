@@ -8,10 +8,17 @@ import { listenOn } from "../base/listen.ts";
 import { Button } from "../base/ui/button.tsx";
 import styles from "./side-by-side.module.css";
 
+export interface ColumnAction {
+  readonly label: string;
+  readonly run: () => unknown;
+  /** Why it is not possible now. */
+  readonly problem?: string | undefined;
+}
+
 interface Props {
   readonly table: SideBySide;
-  /** They stand below each column. */
-  readonly actions: readonly { readonly label: string; readonly run: (column: number) => unknown }[];
+  /** They stand below the column. */
+  readonly actionsOf: (column: number) => readonly ColumnAction[];
 }
 
 /** These keys scroll the table. They must not start the load or move the cursor of the session behind it. */
@@ -21,7 +28,7 @@ function keepScrollKeys(event: KeyboardEvent): void {
 
 export function SideBySideView({
   table: { headline, conditions, columns, sections, notes },
-  actions,
+  actionsOf,
 }: Props) {
   const id = useId();
   const page = useRef<HTMLDivElement>(null);
@@ -64,12 +71,14 @@ export function SideBySideView({
             <td aria-label="Actions" />
             {columns.map(({ title }, column) => (
               <td key={column}>
-                {actions.map(({ label, run }) => (
+                {actionsOf(column).map(({ label, run, problem }) => (
                   <button
                     key={label}
                     type="button"
                     aria-label={`${label}: ${title}`}
-                    onClick={() => run(column)}
+                    disabled={problem !== undefined}
+                    title={problem}
+                    onClick={() => run()}
                   >
                     {label}
                   </button>

@@ -30,6 +30,13 @@ export interface SeedFigures extends RunFigures {
 interface ExperimentColumn extends Setting {
   /** The runs that have ended, in the order of their seeds. */
   readonly runs: readonly SeedFigures[];
+  /** Its latest run on real processes, after `experiment.run`. */
+  readonly real?: RunFigures;
+}
+
+export interface MeasuredRun extends RunFigures {
+  /** What the simulation leaves out, such as "slow motion until 40 s". */
+  readonly conditions: readonly string[];
 }
 
 export interface Experiment extends ExperimentPlan {
@@ -37,6 +44,8 @@ export interface Experiment extends ExperimentPlan {
   readonly seeds: number;
   /** The original comes first. */
   readonly columns: readonly ExperimentColumn[];
+  /** What the clients saw in the recording itself, if it is one of real processes. */
+  readonly measured?: MeasuredRun;
 }
 
 export interface ExperimentOffer extends ExperimentPlan {
@@ -53,6 +62,12 @@ export interface ExperimentState {
   /** From 0 to 1. It includes the runs that are under way. */
   readonly share: number;
   readonly error: string | null;
+  /** The latest run of a column on real processes. When it is over, `experiment.result` has its measurements. */
+  readonly real?: RealRunState;
+}
+
+export interface RealRunState extends Pick<ExperimentState, "status" | "share" | "error"> {
+  readonly column: number;
 }
 
 const id = z.string().min(1).max(200);
@@ -71,7 +86,9 @@ export const experimentSchemas = {
   "experiment.start": z.object({ from, settings: z.array(z.string().max(1_000)).max(100).readonly() }),
   /** Returns the measurements of the runs that have ended. */
   "experiment.result": z.object({}),
-  /** Stops the experiment, and keeps its measurements so far. */
+  /** Plays a column once on real processes, beside the lab's cluster. Its progress is in the state. */
+  "experiment.run": z.object({ column }),
+  /** Stops the experiment or its run on real processes, and keeps its measurements so far. */
   "experiment.cancel": z.object({}),
   /** Records the first seed of a column, and returns the id of the recording. The original is column 0. */
   "experiment.record": z.object({ column }),
@@ -83,6 +100,7 @@ export interface ExperimentResults {
   "experiment.plan": ExperimentOffer;
   "experiment.start": Experiment;
   "experiment.result": Experiment;
+  "experiment.run": Record<string, never>;
   "experiment.cancel": Record<string, never>;
   "experiment.record": { session: string };
   "experiment.scenario": { file: string; text: string };

@@ -3,5 +3,6 @@ export { type Column, columnsOf } from "./store/experiment/columns.ts";
 export { cancelled, Experiments } from "./store/experiment/commands.ts";
 export { columnFile, columnFileName } from "./store/experiment/file.ts";
 export { type Planned, planScenario, planSession } from "./store/experiment/plan.ts";
-export { seedFigures } from "./store/experiment/play.ts";
+export { measuredIn } from "./store/experiment/measured.ts";
+export { lengthMsOf, seedFigures } from "./store/experiment/play.ts";
 export { type Simulator, Trials } from "./store/experiment/trials.ts";

@@ -38,7 +38,7 @@ const barWidth = 20;
 function planned(typed: string, thread: ExperimentThread): Promise<Planned> {
   const path = sessionPath(scenarioPath(typed));
   return extname(path).toLowerCase() === ".lightcone"
-    ? thread.call("planSession", [resolve(path), true])
+    ? thread.call("planSession", [resolve(path), { check: true, isMeasured: true }])
     : thread.call("planScenario", [readScenario(path).scenario]);
 }
 
@@ -90,7 +90,7 @@ export async function compareSettings(typed: string, flags: SettingsFlags): Prom
     const taken = [output ?? [], saved].flat().find((path) => existsSync(path));
     if (taken !== undefined && flags.force !== true)
       throw badInput(`${taken} exists already: add --force to replace it.`);
-    const experiment = await played(new Trials(original.plan, columns, flags.seeds), threads);
+    const experiment = await played(new Trials(original, columns, flags.seeds), threads);
     if (flags.json !== true) print(...sideBySideLines(experimentTable(experiment)));
     if (format !== undefined) write(output!, format(experiment));
     for (const [index, path] of saved.entries())

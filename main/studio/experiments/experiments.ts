@@ -6,13 +6,14 @@ import { TemporaryFolder } from "../../files/temporary-folder.ts";
 import { usableCores } from "../../hunt/cores.ts";
 import type { StudioTools } from "../../lab/studio.ts";
 import type { Library } from "../library.ts";
+import { measureOnProcesses } from "./real-column.ts";
 import { ExperimentThread, threadsFor } from "./thread.ts";
 
 export function labExperiments(
   tools: StudioTools,
   library: Library,
   programsDir: string,
-  version: string,
+  { version, workerEntry }: { readonly version: string; readonly workerEntry: string },
 ): Experiments {
   const { sessions, check } = tools;
   const busy = new Map<ExperimentThread, Promise<unknown>>();
@@ -37,14 +38,19 @@ export function labExperiments(
   }
 
   return new Experiments({
-    plan: (from) =>
+    measure({ scenario }, onShare) {
+      const ending = new AbortController();
+      const figures = measureOnProcesses(scenario, { workerEntry, version, signal: ending.signal }, onShare);
+      return { figures, cancel: () => ending.abort() };
+    },
+    plan: (from, isMeasured) =>
       inThread(async (thread, folder) => {
         if ("scenario" in from) return thread.call("planScenario", [library.load(from.scenario).scenario]);
         await sessions.prepare(from.session, check);
         // The thread needs a copy, because the session may grow or be deleted meanwhile.
         return thread.call("planSession", [
           await sessions.export(from.session, join(folder, "session")),
-          false,
+          { check: false, isMeasured },
         ]);
       }),
     simulators: () => threadsFor(usableCores() - 1, programsDir),

@@ -5,6 +5,7 @@ import { usualSeed } from "../../../shared/contract/runs.ts";
 import {
   type Column,
   columnFile,
+  measuredIn,
   planScenario,
   planSession,
   seedFigures,
@@ -35,13 +36,17 @@ function reporting<Result>(work: Work<Result>): Result {
 /** Most threads only simulate, so the code for files is loaded when it is needed. */
 const jobs = {
   planScenario: (scenario: Scenario) => finish(planScenario(scenario)),
-  async planSession(path: string, check: boolean) {
+  async planSession(
+    path: string,
+    { check, isMeasured }: { readonly check: boolean; readonly isMeasured: boolean },
+  ) {
     const { SessionFile } = await import("../../sessions/file.ts");
-    return closing(SessionFile.open(path, check), (file) =>
-      finish(
+    return closing(SessionFile.open(path, check), (file) => ({
+      ...finish(
         planSession({ name: file.meta.name, source: file.source, note: file.note, pages: file.pages() }),
       ),
-    );
+      measured: isMeasured ? measuredIn(file.pages()) : undefined,
+    }));
   },
   figures: (scenario: Scenario, seed: number) => reporting(seedFigures(scenario, seed)),
   file: columnFile,

@@ -1,7 +1,8 @@
 /** One row of a table of runs side by side: a figure's range over the seeds of each column, in words and as a bar. */
 import { counted, withCommas } from "../../text/phrases.ts";
 import type { Figures, RequestCount } from "../../trace/impact/figures.ts";
-import { describeMs, describePercent, percentFrom } from "../../trace/impact/table.ts";
+import { describeRecoveryMs, type Recovery } from "../../trace/impact/recovery.ts";
+import { describeAttempts, describeMs, describePercent, percentFrom } from "../../trace/impact/table.ts";
 
 export interface Cell {
   /** "38 %", or "36 to 41 %" if the seeds differ. */
@@ -80,6 +81,33 @@ export const countRow = (
   countOf: (each: Figures) => number,
 ): Row =>
   rowOf({ label, tone }, samples, (each) => ({ value: countOf(each), text: withCommas(countOf(each)) }));
+
+export const attemptsRow = (samples: Samples): Row =>
+  rowOf({ label: "attempts per request", tone: "plain" }, samples, (each) =>
+    each.requests === 0
+      ? null
+      : { value: (each.attempts ?? each.requests) / each.requests, text: describeAttempts(each) },
+  );
+
+/** For each column, the recovery in each seed that tells. A full bar is a cluster that has not recovered. */
+export function recoveryRow(columns: readonly (readonly Recovery[])[]): Row {
+  const longestMs = Math.max(...columns.flat().map(({ ms }) => ms));
+  const cells = columns.map((seeds): Cell => {
+    const times = seeds.flatMap(({ isRecovered, ms }) => (isRecovered ? ms : [])).sort((a, b) => a - b);
+    const [low = 0, high = 0, down] = [times[0], times.at(-1), seeds.length - times.length];
+    if (down > 0) {
+      const share = times.length === 0 ? "" : ` in ${down} of ${seeds.length}`;
+      return {
+        text: `not recovered${share}`,
+        bar: { low: times.length === 0 ? 1 : low / longestMs, high: 1 },
+      };
+    }
+    if (high === 0) return { text: seeds.length === 0 ? noFigure : "immediate", bar: null };
+    const text = describeRange(describeRecoveryMs(low), describeRecoveryMs(high));
+    return { text, bar: { low: low / longestMs, high: high / longestMs } };
+  });
+  return { label: "recovery", tone: "failure", cells };
+}
 
 export const timeRow = (
   label: string,

@@ -5,7 +5,17 @@
 import { counted, ordinal } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
 import { anomalyLabels, caveats, describeUnseen } from "../../trace/impact/table.ts";
-import { countRow, describeRange, noFigure, type Row, type Samples, shareRow, timeRow } from "./rows.ts";
+import {
+  attemptsRow,
+  countRow,
+  describeRange,
+  noFigure,
+  recoveryRow,
+  type Row,
+  type Samples,
+  shareRow,
+  timeRow,
+} from "./rows.ts";
 import type { RunFigures } from "../../trace/outline/run-figures.ts";
 import { countAt, groupLabel, groupsOf, type NodeGroup } from "../../trace/impact/groups.ts";
 
@@ -47,6 +57,7 @@ type FaultFigures = RunFigures["intervals"][number] & { readonly turn: number; r
 /** One fault, in each run that has it. */
 interface MatchedFault {
   readonly found: readonly FaultFigures[];
+  readonly byColumn: readonly (readonly FaultFigures[])[];
   readonly samples: Samples;
 }
 
@@ -69,6 +80,7 @@ function faultsOf(columns: readonly Column[]): MatchedFault[] {
   const inOrder = columns.flatMap(faultsIn).sort((a, b) => a.place - b.place);
   return [...Map.groupBy(inOrder, keyOf)].map(([key, found]) => ({
     found,
+    byColumn: byColumn.map((faults) => faults.get(key) ?? []),
     samples: byColumn.map((faults) => faults.get(key)?.map(({ during }) => during) ?? []),
   }));
 }
@@ -118,8 +130,28 @@ function faultSection(fault: MatchedFault, whole: Samples): Section {
       shareRow("failed in total", samples, (each) => each),
       ...parts,
       ...slowed.map((kind) => medianRow(kind, samples)),
+      ...attemptRows(samples),
+      ...aftermathRows(fault),
     ],
   };
+}
+
+const attemptRows = (samples: Samples): Row[] =>
+  samples.flat().some(({ requests, attempts = requests }) => attempts > requests)
+    ? [attemptsRow(samples)]
+    : [];
+
+/** None if all runs have recovered at once. */
+function aftermathRows({ found, byColumn }: MatchedFault): Row[] {
+  if (found.every(({ recovery }) => (recovery?.ms ?? 0) === 0)) return [];
+  const after = byColumn.map((seeds) => seeds.flatMap((each) => each.after ?? []));
+  const undisturbed = { isRecovered: true, ms: 0, isolated: 0 };
+  const recoveries = byColumn.map((seeds) =>
+    seeds.flatMap(
+      (each) => each.recovery ?? (each.after?.requests && each.after.failed === 0 ? undisturbed : []),
+    ),
+  );
+  return [shareRow("failed afterwards", after, (each) => each), recoveryRow(recoveries)];
 }
 
 const medianRow = (kind: (typeof kinds)[number], samples: Samples, fullMs?: number): Row =>
@@ -135,6 +167,7 @@ function wholeSection(columns: readonly Column[], samples: Samples): Section {
     // The headline has a number that is the same everywhere.
     ...(all.every((each) => each.requests === all[0]!.requests) ? [] : [requests]),
     countRow("failed", "failure", samples, ({ failed }) => failed),
+    ...attemptRows(samples),
     ...anomalyLabels
       .filter(([kind]) =>
         searched.flat().some(({ anomalies }) => kind === "stale read" || anomalies[kind] > 0),

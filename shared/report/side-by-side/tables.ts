@@ -1,9 +1,7 @@
 /** The two tables of runs side by side, with their headlines and notes: of other settings, and of two finished runs. */
 import type { Experiment } from "../../contract/experiment.ts";
-import { detailOf } from "../../events/typed.ts";
 import { clusterPhrases } from "../../explain/episodes/summary.ts";
-import type { NodeId } from "../../ids.ts";
-import { simulatedAddress } from "../../simulation/network.ts";
+import { showsSimulation } from "../../simulation/network.ts";
 import { counted } from "../../text/phrases.ts";
 import { clusterIn, isStore } from "../../trace/cluster.ts";
 import { type Both, sides } from "../../trace/compare/comparison.ts";
@@ -34,18 +32,34 @@ function describeSeeds({ columns, seeds }: Experiment): string {
   return seeds === 1 ? `seed ${ended[0]!.seed}` : `ranges over ${seeds} seeds`;
 }
 
+/** `setting`: for a simulated column, its place among the experiment's. A run on real processes follows its setting. */
+export function experimentColumns({
+  columns,
+  measured,
+}: Experiment): (Column & { readonly setting?: number })[] {
+  const isMixed = measured !== undefined || columns.some(({ real }) => real !== undefined);
+  const ofSettings = columns.flatMap(({ label, change, runs, real }, setting) => {
+    const title = change === "" ? `${label} (yours)` : label;
+    const simulated = { title, runs, setting, about: isMixed ? ["simulated"] : [] };
+    return real === undefined ? [simulated] : [simulated, { title, about: ["real processes"], runs: [real] }];
+  });
+  if (measured === undefined) return ofSettings;
+  return [
+    { title: "your recording", about: ["measured", ...measured.conditions], runs: [measured] },
+    ...ofSettings,
+  ];
+}
+
 export function experimentTable(experiment: Experiment): SideBySide {
   const { name, requests, conditions, leftOut } = experiment;
-  const columns = experiment.columns.map(({ label, change, runs }) => ({
-    title: change === "" ? `${label} (yours)` : label,
-    runs,
-  }));
+  const columns = experimentColumns(experiment);
+  const isMixed = columns.length > experiment.columns.length;
   // A count would lack the faults that are over at once.
   const hasFaults = columns.some(({ runs }) => runs.some(({ intervals }) => intervals.length > 0));
   const played = counted(requests, "request") + (hasFaults ? " and the same faults" : "");
   return sideBySide(columns, {
-    headline: `The same ${played}, under ${counted(columns.length, "setting")}`,
-    conditions: [name, ...conditions, "all simulated", describeSeeds(experiment)],
+    headline: `The same ${played}, under ${counted(experiment.columns.length, "setting")}`,
+    conditions: [name, ...conditions, ...(isMixed ? [] : ["all simulated"]), describeSeeds(experiment)],
     notes: [modelNote, ...leftOut],
   });
 }
@@ -55,11 +69,7 @@ interface FinishedRun {
   readonly eventLog: EventLog;
 }
 
-const isSimulated = ({ lab }: EventLog): boolean =>
-  lab.some((event) => {
-    const { node, address } = detailOf(event, "node-added");
-    return node !== undefined && address === simulatedAddress(node as NodeId);
-  });
+const isSimulated = ({ lab }: EventLog): boolean => lab.some(showsSimulation);
 
 /** Null if neither run has a request. */
 export function twoRunsTable(runs: Both<FinishedRun>): SideBySide | null {

@@ -4,6 +4,7 @@ import { badInput, type LabError } from "../../../contract/errors.ts";
 import { parseBySchema } from "../../../text/settings/shape.ts";
 import { settingsSchema } from "../replication/settings.ts";
 import { storeFormat } from "../scenario/format.ts";
+import { overloadFields } from "./overload.ts";
 
 const { n, r, w, preset, virtualNodes, requestTimeout } = storeFormat.cluster;
 const changeSchema = z.strictObject({
@@ -14,6 +15,7 @@ const changeSchema = z.strictObject({
   requestTimeout: requestTimeout.unwrap().optional(),
   preset: preset.unwrap().optional(),
   virtualNodes: virtualNodes.unwrap(),
+  ...overloadFields,
 });
 export type Change = z.infer<typeof changeSchema>;
 

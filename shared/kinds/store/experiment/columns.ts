@@ -14,8 +14,10 @@ import { quorumProblems, storeProblems } from "../scenario/problems.ts";
 import { quorumOf } from "../scenario/quorum.ts";
 import { isStrong } from "../scenario/strong.ts";
 import { type Change, impossible, parseChange } from "./change.ts";
+import { overloadLabels, overloadProblems, overloadWishes, withOverload } from "./overload.ts";
 import type { Planned } from "./plan.ts";
-import { isData, type RequestOptions } from "./requests.ts";
+import type { RequestOptions } from "./requests.ts";
+import { isData } from "../../../scenario/workload/retrying-load.ts";
 
 export interface Column extends Setting {
   readonly scenario: Scenario;
@@ -61,7 +63,9 @@ function wholeLabel(scenario: Scenario): string {
 
 function labelOf(scenario: Scenario, { change, pairs }: ReturnType<typeof parseChange>): string {
   const words = quorumWords(scenario);
-  const others = [...pairs].filter(([name]) => !/^(n|r|w|sloppy|consistency)$/i.test(name));
+  const others = [...pairs].filter(
+    ([name]) => !/^(n|r|w|sloppy|consistency|(client|capacity)(\..*)?)$/i.test(name),
+  );
   const isWhole = change.consistency !== undefined;
   return [
     change.n !== undefined && words?.copies,
@@ -72,12 +76,14 @@ function labelOf(scenario: Scenario, { change, pairs }: ReturnType<typeof parseC
       Object.fromEntries(others.map(([name, value]) => [name.replace(/^raft\./, "raft "), value])),
       {},
     ),
+    ...overloadLabels(change),
   ]
     .filter(Boolean)
     .join(", ");
 }
 
-function changed(scenario: Scenario, change: Change): Scenario {
+function changed(original: Scenario, { client, capacity, ...change }: Change): Scenario {
+  const scenario = withOverload(original, { client, capacity });
   const { n, r, w, preset, virtualNodes, requestTimeout, raft, conflicts, ...others } = change;
   const before = scenario.cluster.replication;
   const replication = {
@@ -105,6 +111,7 @@ function* problemsOf(scenario: Scenario, change: Change): Generator<string> {
   const { cluster } = scenario;
   const names = new Names(scenario);
   for (const { message } of storeProblems(scenario, names)) yield message;
+  yield* overloadProblems(scenario, change);
   const eventual = eventualOf(scenario);
   const unused = ofQuorum.find((name) => name in change);
   if (unused !== undefined && eventual.length === 0)
@@ -156,7 +163,10 @@ export function offerOf({ plan, scenario }: Planned): ExperimentOffer {
     `raft.electionTimeout=${2 * electionTimeout}ms`,
     `raft.preVote=${!preVote}`,
   ];
+  const { first, others } = overloadWishes(scenario);
+  const ofOthers = [...first, ...ofRaft, ...others];
   const wishes = [
+    ...first,
     `${eventual}r=1,w=1`,
     `${eventual}sloppy=true`,
     "consistency=strong",
@@ -165,6 +175,7 @@ export function offerOf({ plan, scenario }: Planned): ExperimentOffer {
     `${eventual}r=1,w=${n}`,
     `${eventual}r=${n},w=1`,
     ...(isStrong ? ofRaft : []),
+    ...others,
   ];
   const seen = new Set([original.label]);
   const offered: Setting[] = [];
@@ -172,7 +183,7 @@ export function offerOf({ plan, scenario }: Planned): ExperimentOffer {
     try {
       const { scenario: other, ...setting } = columnOf(scenario, wish);
       const whole = wholeLabel(other);
-      if (!seen.has(whole) || ofRaft.includes(wish)) offered.push(setting);
+      if (!seen.has(whole) || ofOthers.includes(wish)) offered.push(setting);
       seen.add(whole);
     } catch (error) {
       if (!(error instanceof LabError)) throw error;

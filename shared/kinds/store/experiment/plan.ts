@@ -3,7 +3,7 @@
  * then decides only the timing of messages, disks and timers.
  */
 import { badInput } from "../../../contract/errors.ts";
-import { experimentLimits, type ExperimentPlan } from "../../../contract/experiment.ts";
+import { experimentLimits, type ExperimentPlan, type MeasuredRun } from "../../../contract/experiment.ts";
 import { usualSeed } from "../../../contract/runs.ts";
 import type { Source } from "../../../contract/source.ts";
 import type { Detail, RecordedEvent } from "../../../events/event.ts";
@@ -26,10 +26,13 @@ import type { Work } from "../../../work.ts";
 import { familyOf } from "../../formats.ts";
 import { quorumOf } from "../scenario/quorum.ts";
 import { fixedSteps, requestsOfSteps } from "./fixed-steps.ts";
+import { overloadConditions } from "./overload.ts";
 import { assertFewEnough, independent, isRequest } from "./requests.ts";
 
 export interface Planned {
   readonly plan: ExperimentPlan;
+  /** For a recording of real processes. */
+  readonly measured?: MeasuredRun | undefined;
   /** With the original's settings. */
   readonly scenario: Scenario;
 }
@@ -169,7 +172,8 @@ function describeRate(planned: Scenario["planned"]): string[] {
 }
 
 /** It leaves out the settings that the original's label has. */
-function conditionsOf({ cluster, network = {}, planned }: Scenario, usualTimeoutMs: number): string[] {
+function conditionsOf(scenario: Scenario, usualTimeoutMs: number): string[] {
+  const { cluster, network = {}, planned } = scenario;
   const { nodes, preset, virtualNodes, requestTimeout, storage = {} } = cluster;
   const { sloppy: _, ...replication } = cluster.replication ?? {};
   if (replication.consistency === "strong") delete replication.consistency;
@@ -180,6 +184,7 @@ function conditionsOf({ cluster, network = {}, planned }: Scenario, usualTimeout
     ...describeRate(planned),
     `links with ${describeLink(links as Detail)}`,
     ...(requestTimeout === usualTimeoutMs ? [] : [`request timeout ${duration(requestTimeout)}`]),
+    ...overloadConditions(scenario),
     ...describePlanned(setup as Detail, false, 0),
   ];
 }

@@ -12,13 +12,16 @@ import type { Work } from "../../../work.ts";
 /** This many take a few milliseconds. */
 const happeningsAtOnce = 200;
 
+/** About how long a planned scenario takes. */
+export const lengthMsOf = ({ planned, steps, end }: Scenario): number =>
+  Math.max(1, planned?.operations.at(-1)?.at ?? 0, steps.at(-1)?.at ?? 0) + end;
+
 export function* played(
   scenario: Scenario,
   seed: number,
   watching: Pick<SimulationOptions, "onEvents"> = {},
 ): Work<Simulation> {
-  const { planned, steps, end } = scenario;
-  const lengthMs = Math.max(1, planned?.operations.at(-1)?.at ?? 0, steps.at(-1)?.at ?? 0) + end;
+  const lengthMs = lengthMsOf(scenario);
   const options = { scenario, seed, version: "", buggify: false, hasher: null, keepEvents: false };
   const running = new Simulation({ ...options, ...watching });
   while (

@@ -8,7 +8,8 @@
 import { badInput } from "../../../contract/errors.ts";
 import { experimentLimits } from "../../../contract/experiment.ts";
 import type { Warn } from "../../../formats/saved-scenario/types.ts";
-import type { Action, DataAction, Plan } from "../../../scenario/schema.ts";
+import type { Action, Plan } from "../../../scenario/schema.ts";
+import { isData } from "../../../scenario/workload/retrying-load.ts";
 import { withCommas } from "../../../text/phrases.ts";
 
 type Operation = Plan["operations"][number];
@@ -16,9 +17,6 @@ export type RequestOptions = Partial<Action<"delete">["value"]>;
 
 /** A write that comes this soon after the request whose answer it uses waits for that answer. */
 const followsMs = 1_000;
-
-export const isData = (action: Action): action is DataAction =>
-  ["put", "get", "delete"].includes(action.name);
 
 export const isRequest = (action: Action): boolean =>
   isData(action) || ["transaction", "append", "reduce", "query"].includes(action.name);

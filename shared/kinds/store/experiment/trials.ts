@@ -8,7 +8,10 @@ import {
 } from "../../../contract/experiment.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { messageOf } from "../../../text/phrases.ts";
+import { withoutAbsent } from "../../../fields.ts";
+import type { RunFigures } from "../../../trace/outline/run-figures.ts";
 import type { Column } from "./columns.ts";
+import type { Planned } from "./plan.ts";
 
 /** Simulates one run at a time: in a thread, or in slices. */
 export interface Simulator {
@@ -31,12 +34,20 @@ const cost = ({ column }: Trial): number =>
 export class Trials {
   readonly plan: ExperimentPlan;
   readonly columns: readonly Column[];
+  /** The latest run of a column on real processes. */
+  readonly realRuns = new Map<Column, RunFigures>();
+  readonly #measured: Planned["measured"];
   readonly #trials: readonly Trial[];
   #simulators: readonly Simulator[] = [];
   #outcome: Pick<ExperimentState, "status" | "error"> = { status: "running", error: null };
 
-  constructor(plan: ExperimentPlan, columns: readonly Column[], seeds: number = experimentLimits.seeds) {
+  constructor(
+    { plan, measured }: Pick<Planned, "plan" | "measured">,
+    columns: readonly Column[],
+    seeds: number = experimentLimits.seeds,
+  ) {
     this.plan = plan;
+    this.#measured = measured;
     this.columns = columns;
     this.#trials = Array.from({ length: seeds }, (_, index) =>
       columns.map((column) => ({ column, seed: index + 1, share: 0 })),
@@ -58,8 +69,10 @@ export class Trials {
       change: column.change,
       label: column.label,
       runs: this.#trials.flatMap((trial) => (trial.column === column ? (trial.figures ?? []) : [])),
+      ...withoutAbsent({ real: this.realRuns.get(column) }),
     }));
-    return { ...this.plan, seeds: this.#trials.length / columns.length, columns };
+    const seeds = this.#trials.length / columns.length;
+    return { ...this.plan, seeds, columns, ...withoutAbsent({ measured: this.#measured }) };
   }
 
   /** It closes the simulators, and never rejects: a failure is in the state. */

@@ -82,7 +82,7 @@ describe("the columns", () => {
 
   it("get their first seed before any gets its second, and keep it when cancelled", async () => {
     const planned = planOf("load: { for: 300ms }");
-    const trials = new Trials(planned.plan, columnsOf(planned, ["r=1"]));
+    const trials = new Trials(planned, columnsOf(planned, ["r=1"]));
     await trials.play([{ figures, close: () => Promise.resolve() }], () => {
       if (trials.state.done === 3) void trials.cancel();
     });
