@@ -459,6 +459,7 @@ export type CommandName =
   | "annotations.change"
   | "annotations.get"
   | "answers.lose"
+  | "capacity.set"
   | "clients.locate"
   | "cluster.cancelJoin"
   | "cluster.delete"
@@ -484,6 +485,7 @@ export type CommandName =
   | "experiment.plan"
   | "experiment.record"
   | "experiment.result"
+  | "experiment.run"
   | "experiment.scenario"
   | "experiment.start"
   | "hand.answer"
@@ -745,6 +747,8 @@ export type CommandParams = {
     from?: string | undefined;
     to?: string | undefined;
   };
+  /** Limits the client requests that each node of the store admits a second. Null removes the limit, and rejects the queued requests. */
+  "capacity.set": { capacity: { rate: number; queue?: number | undefined } | null };
   /**
    * For real servers: programs outside the lab that dial an advertised address share the faults of this node's links.
    * With null, no fault reaches them.
@@ -952,6 +956,7 @@ export type CommandParams = {
   "experiment.plan": { from: { session: string } | { scenario: string } };
   "experiment.record": { column: number };
   "experiment.result": Record<string, never>;
+  "experiment.run": { column: number };
   "experiment.scenario": { column: number };
   "experiment.start": { from: { session: string } | { scenario: string }; settings: readonly string[] };
   "hand.answer": { request: number };
@@ -1024,7 +1029,21 @@ export type CommandParams = {
     };
   };
   /** Starts or stops the background load. */
-  "load.set": { running: boolean; opsPerSecond?: number | undefined; to?: "all" | "running" | undefined };
+  "load.set": {
+    running: boolean;
+    opsPerSecond?: number | undefined;
+    to?: "all" | "running" | undefined;
+    client?:
+      | {
+          timeout?: number | undefined;
+          retries?: number | undefined;
+          backoff?: number | undefined;
+          retryOn?: "other-node" | "same-node" | undefined;
+          keys?: "uniform" | "zipfian" | undefined;
+        }
+      | null
+      | undefined;
+  };
   /** `from` now compares the keys that both nodes own, and repairs differences. */
   "merkle.compare": { from: string; to: string };
   /**
@@ -1329,6 +1348,7 @@ export interface CommandResults
   /** The key that differs now. */
   "merkle.differ": { key: string };
   "load.set": Record<string, never>;
+  "capacity.set": Record<string, never>;
   "pace.set": Record<string, never>;
   note: Record<string, never>;
   "session.list": { sessions: SessionInfo[] };
@@ -1664,6 +1684,8 @@ export interface HistoryOperation {
   readonly access?: Access;
   /** The token with which a client repeats a write. All attempts with one token are one write. */
   readonly token?: string;
+  /** The system does not promise to apply this write once, so each attempt with an unknown outcome may take effect too. */
+  readonly mayRepeat?: true;
   /** For a conditional put or delete; see ./answers/conditions. "unrecorded": it had a condition, which is not known. */
   readonly if?: Condition | "unrecorded";
   /** Marks a write that failed because its condition did not hold. */
@@ -2151,6 +2173,7 @@ export interface ExperimentResults {
   "experiment.plan": ExperimentOffer;
   "experiment.start": Experiment;
   "experiment.result": Experiment;
+  "experiment.run": Record<string, never>;
   "experiment.cancel": Record<string, never>;
   "experiment.record": { session: string };
   "experiment.scenario": { file: string; text: string };
@@ -2185,11 +2208,15 @@ export interface Experiment extends ExperimentPlan {
   readonly seeds: number;
   /** The original comes first. */
   readonly columns: readonly ExperimentColumn[];
+  /** What the clients saw in the recording itself, if it is one of real processes. */
+  readonly measured?: MeasuredRun;
 }
 
 export interface ExperimentColumn extends Setting {
   /** The runs that have ended, in the order of their seeds. */
   readonly runs: readonly SeedFigures[];
+  /** Its latest run on real processes, after `experiment.run`. */
+  readonly real?: RunFigures;
 }
 
 export interface SeedFigures extends RunFigures {
@@ -2206,6 +2233,10 @@ export interface RunFigures {
 }
 
 export interface Figures extends RequestCount {
+  /** The attempts of its requests. Absent unless a configured client has made some. */
+  readonly attempts?: number;
+  /** Absent without a failure. */
+  readonly failures?: FailureCourse;
   /** By the node that was asked. */
   readonly byNode: Readonly<Record<string, RequestCount>>;
   /** The same, by the state of that node. It is "running" if the node ran for as long as the request lasted. */
@@ -2230,6 +2261,15 @@ export interface RequestCount {
   readonly failed: number;
   /** The part of `failed` whose outcome is unknown. */
   readonly unknown: number;
+}
+
+/** How the failures of a span went on. */
+export interface FailureCourse {
+  /** When the last failure that is not isolated began. Null if all are isolated. */
+  readonly until: TimeMs | null;
+  /** The requests that began after it, and the isolated failures among them. */
+  readonly later: { readonly requests: number; readonly failed: number };
+  readonly persists: boolean;
 }
 
 /** The state of a node for its clients. "unreachable": the lab has no connection to a node of a joined cluster. */
@@ -2281,6 +2321,28 @@ export interface IntervalFigures extends FaultFigures {
   readonly durationMs: number | null;
   /** The nodes that did not run throughout it. */
   readonly unavailable: readonly string[];
+  /** The time after it and the faults that overlap it. Absent if one of them lasted to the end of the run. */
+  readonly after?: Figures;
+  /** Absent where the requests do not tell. */
+  readonly recovery?: Recovery;
+}
+
+/** It is plain JSON. */
+export interface Recovery {
+  readonly isRecovered: boolean;
+  /** From the end of the fault to the beginning of the last failed request. 0 if none has failed. */
+  readonly ms: number;
+  /** Failures after a recovery. */
+  readonly isolated: number;
+  /** Before a recovery, with retries: the share of the attempts that were retries. */
+  readonly retryShare?: number;
+  /** The same with a capacity: the attempts, as a multiple of what the nodes could admit. */
+  readonly overload?: number;
+}
+
+export interface MeasuredRun extends RunFigures {
+  /** What the simulation leaves out, such as "slow motion until 40 s". */
+  readonly conditions: readonly string[];
 }
 
 /** One scenario file, from the program, from the folder `scenarios` of the lab's data directory, or from a window. */
@@ -2309,6 +2371,8 @@ export interface ScenarioInfo {
   readonly isRecorded?: true;
   /** Present when it holds all messages, so that `hand.continue` can open it. */
   readonly isDemonstration?: true;
+  /** Present when it has a storm of random faults. */
+  readonly hasStorm?: true;
 }
 
 /** A hunt in the folder `hunts` of the lab's data directory. */
@@ -2418,6 +2482,7 @@ export type LabState = {
               | "annotations.change"
               | "annotations.get"
               | "answers.lose"
+              | "capacity.set"
               | "clients.locate"
               | "cluster.cancelJoin"
               | "cluster.delete"
@@ -2443,6 +2508,7 @@ export type LabState = {
               | "experiment.plan"
               | "experiment.record"
               | "experiment.result"
+              | "experiment.run"
               | "experiment.scenario"
               | "experiment.start"
               | "hand.answer"
@@ -2572,7 +2638,17 @@ export type LabState = {
     failed: number;
     to?: "all" | "running" | undefined;
     skipped?: number | undefined;
+    client?:
+      | {
+          timeout: number;
+          retries: number;
+          backoff: number;
+          retryOn: "other-node" | "same-node";
+          keys: "uniform" | "zipfian";
+        }
+      | undefined;
   };
+  capacity?: { rate: number; queue: number } | undefined;
   startLoad?: number | undefined;
   session: {
     id: string;
@@ -2615,6 +2691,7 @@ export type LabState = {
           | "annotations.change"
           | "annotations.get"
           | "answers.lose"
+          | "capacity.set"
           | "clients.locate"
           | "cluster.cancelJoin"
           | "cluster.delete"
@@ -2640,6 +2717,7 @@ export type LabState = {
           | "experiment.plan"
           | "experiment.record"
           | "experiment.result"
+          | "experiment.run"
           | "experiment.scenario"
           | "experiment.start"
           | "hand.answer"
@@ -3017,6 +3095,12 @@ export interface ExperimentState {
   /** From 0 to 1. It includes the runs that are under way. */
   readonly share: number;
   readonly error: string | null;
+  /** The latest run of a column on real processes. When it is over, `experiment.result` has its measurements. */
+  readonly real?: RealRunState;
+}
+
+export interface RealRunState extends Pick<ExperimentState, "status" | "share" | "error"> {
+  readonly column: number;
 }
 
 export interface SpeedState {

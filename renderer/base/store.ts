@@ -56,6 +56,8 @@ export type Overlay =
   | "disk"
   | "tidy"
   | "settings"
+  | "client"
+  | "capacity"
   | `${string}.${string}`
   | null;
 

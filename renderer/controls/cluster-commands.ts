@@ -1,22 +1,10 @@
 /** The commands on the cluster as a whole: a new one, its load and its pace. */
 import { paces } from "../../shared/contract/state.ts";
 import { isByHand } from "../actions/waiting.ts";
-import { oneOfSeveral, type WindowCommand } from "../base/commands.ts";
-import { mayWrite, refusalOf } from "../base/joined.ts";
-import { type LabStore, labStore } from "../base/store.ts";
-import { loadRates, paceTitles } from "./speeds.ts";
-
-async function setLoad(load: { readonly running: boolean; readonly opsPerSecond?: number }): Promise<void> {
-  const { lab, run } = labStore.getState();
-  const begins = load.running && lab?.load.running !== true;
-  if (!begins || (await mayWrite("The load writes, reads and deletes keys until it is paused.")))
-    await run("load.set", { ...load, to: "all" });
-}
-
-const loadRefusal = (state: LabStore): string | null =>
-  isByHand(state)
-    ? "The load is suspended while you deliver messages by hand. Choose a speed first."
-    : refusalOf(state.lab, ["load.set"]);
+import type { WindowCommand } from "../base/commands.ts";
+import { refusalOf } from "../base/joined.ts";
+import { loadCommands } from "./load-commands.ts";
+import { paceTitles } from "./speeds.ts";
 
 export const clusterCommands: readonly WindowCommand[] = [
   {
@@ -66,18 +54,7 @@ export const clusterCommands: readonly WindowCommand[] = [
     keywords: "delete disk space old clean",
     run: (state) => state.openOverlay("tidy"),
   },
-  {
-    id: "load.toggle",
-    title: (state) => (state.lab?.load.running === true ? "Stop the load" : "Start the load"),
-    group: "Cluster",
-    keys: ["Space"],
-    keywords: "run pause traffic operations",
-    needs: ["load"],
-    live: true,
-    enabled: (state) => state.lab !== null,
-    refusal: loadRefusal,
-    run: (state) => setLoad({ running: state.lab?.load.running !== true }),
-  },
+  ...loadCommands,
   ...paces.map((pace): WindowCommand => ({
     id: `pace.${pace}`,
     title: paceTitles[pace],
@@ -89,16 +66,5 @@ export const clusterCommands: readonly WindowCommand[] = [
     checked: (state) => state.lab?.pace === pace && !isByHand(state),
     refusal: ({ lab }) => (lab?.pace === pace ? null : refusalOf(lab, ["pace.set"])),
     run: (state) => void state.run("pace.set", { pace }),
-  })),
-  ...loadRates.map((rate): WindowCommand => ({
-    id: `load.rate.${rate}`,
-    ...oneOfSeveral("Load", `${rate} operation${rate === 1 ? "" : "s"} a second`),
-    group: "Cluster",
-    keywords: "traffic rate",
-    needs: ["load"],
-    live: true,
-    checked: ({ lab }) => lab?.load.running === true && lab.load.opsPerSecond === rate,
-    refusal: loadRefusal,
-    run: () => setLoad({ running: true, opsPerSecond: rate }),
   })),
 ];

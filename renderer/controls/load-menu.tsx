@@ -1,12 +1,22 @@
 /** The menu Load. Its button says whether the load runs, and at which rate. */
 import { isByHand } from "../actions/waiting.ts";
-import { commandItem } from "../base/commands.ts";
+import { commandItem, findCommand } from "../base/commands.ts";
+import { isSupported } from "../base/features.ts";
 import { plural } from "../base/format.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { type LabStore, labStore, useLab } from "../base/store.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
 import styles from "./lab-bar.module.css";
+import { clientCommandIds } from "./load-commands.ts";
 import { MenuButton } from "./menu-button.tsx";
 import { loadRates } from "./speeds.ts";
+
+const overloadEntries = (state: LabStore): MenuEntry[] => [
+  "separator",
+  { heading: "Client" },
+  ...clientCommandIds.map((id) => commandItem(id, state, undefined, findCommand(id)?.choice)),
+  "separator",
+  commandItem("load.capacity", state),
+];
 
 function loadEntries(): MenuEntry[] {
   const state = labStore.getState();
@@ -15,6 +25,7 @@ function loadEntries(): MenuEntry[] {
     "separator",
     { heading: "Operations a second" },
     ...loadRates.map((rate) => commandItem(`load.rate.${rate}`, state, undefined, String(rate))),
+    ...(isSupported({ needs: ["ring"] }, state) ? overloadEntries(state) : []),
   ];
 }
 

@@ -1,14 +1,14 @@
 /** The chart of requests, for the window and for reports. The pointer and the arrow keys read it, and open a request. */
 import { type KeyboardEvent, type MouseEvent, useMemo, useState } from "react";
 import type { TimeMs } from "../../shared/ids.ts";
-import { counted } from "../../shared/text/phrases.ts";
 import type { ChartFault, ChartRequest } from "../../shared/trace/impact/sums.ts";
 import { useSize } from "../base/ui/use-size.ts";
 import { useTokens } from "../timeline/paint/use-tokens.ts";
 import { measureIn } from "../timeline/story/shapes.tsx";
 import styles from "./chart.module.css";
-import { describeColumn, describeCount, describeFault, describeRequest } from "./describe.ts";
+import { describeColumn, describeCount, describeRequest } from "./describe.ts";
 import { Drawing } from "./drawing.tsx";
+import { FaultLabels, MoreFaults } from "./fault-labels.tsx";
 import { type Charted, layOut, type Layout, markAt } from "./layout.ts";
 
 interface ChartProps<Request extends ChartRequest> {
@@ -39,38 +39,16 @@ export function RequestsChart<Request extends ChartRequest>(props: ChartProps<Re
     [charted, size, measure],
   );
   const [pointed, point] = useState<Pointed<Request> | null>(null);
-  const unnamed = layout?.bands.filter(({ label }) => label === null) ?? [];
+  const faults = { bands: layout?.bands ?? [], origin: sums.origin, onFault };
   const thinning = sums.marks.length < sums.requests ? " Requests that lie close together share a mark." : "";
   return (
     <div className={styles["chart"]}>
       <div ref={room} className={styles["room"]}>
         {layout !== null && <Plot {...props} {...{ layout, pointed, point }} />}
-        {layout?.bands.map(
-          ({ fault, label }, index) =>
-            label !== null && (
-              <button
-                key={index}
-                type="button"
-                style={label}
-                title={describeFault(fault, sums.origin)}
-                onClick={() => onFault(fault)}
-              >
-                {fault.name}
-              </button>
-            ),
-        )}
+        <FaultLabels {...faults} />
       </div>
       <p className={styles["reading"]}>{pointed?.text ?? `${describeCount(sums)}. ${hint}${thinning}`}</p>
-      {unnamed.length > 0 && (
-        <details>
-          <summary>{counted(unnamed.length, "more fault")}</summary>
-          {unnamed.map(({ fault }, index) => (
-            <button key={index} type="button" onClick={() => onFault(fault)}>
-              {describeFault(fault, sums.origin)}
-            </button>
-          ))}
-        </details>
-      )}
+      <MoreFaults {...faults} />
     </div>
   );
 }

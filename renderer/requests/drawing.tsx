@@ -3,7 +3,7 @@ import { memo } from "react";
 import { nodeTone } from "../../shared/pictures/story/tones.ts";
 import type { RequestSums, Tally } from "../../shared/trace/impact/sums.ts";
 import styles from "./chart.module.css";
-import { type Layout, shareCaption } from "./layout.ts";
+import { type Layout, shareCaption, type Tick } from "./layout.ts";
 
 interface DrawingProps {
   readonly layout: Layout;
@@ -14,8 +14,55 @@ interface DrawingProps {
 /** So few marks are drawn larger. */
 const fewMarks = 300;
 
+type Frame = Pick<Layout, "em" | "left" | "right" | "bottom" | "bands" | "timeTicks">;
+
+/** `top` is where the band of a fault without a label begins. */
+export function Bands({ layout, top: usualTop }: { readonly layout: Frame; readonly top: number }) {
+  return layout.bands.map(({ left, right, label }, index) => {
+    const top = label?.top ?? usualTop;
+    return (
+      <rect
+        key={index}
+        className={styles["band"]}
+        x={left}
+        y={top}
+        width={right - left}
+        height={layout.bottom - top}
+      />
+    );
+  });
+}
+
+export function ValueAxis({
+  layout: { em, left, right },
+  ticks,
+}: {
+  readonly layout: Frame;
+  readonly ticks: readonly Tick[];
+}) {
+  return ticks.map(({ px, text }) => (
+    <g key={text} transform={`translate(0 ${px})`}>
+      <line x1={left} x2={right} />
+      <text x={left - em * 0.6} dy="0.35em" textAnchor="end">
+        {text}
+      </text>
+    </g>
+  ));
+}
+
+export function TimeAxis({ layout: { em, bottom, timeTicks } }: { readonly layout: Frame }) {
+  return timeTicks.map(({ px, text }) => (
+    <g key={px} transform={`translate(${px} ${bottom})`}>
+      <line y1={-em * 0.5} />
+      <text y={em * 1.1} textAnchor="middle">
+        {text}
+      </text>
+    </g>
+  ));
+}
+
 export const Drawing = memo(function Drawing({ layout, sums, lanes = layout.nodes }: DrawingProps) {
-  const { em, left, right, bottom, height, x, yOf, nodes, strips, bands } = layout;
+  const { em, left, right, height, x, yOf, nodes, strips } = layout;
   const { origin, columnMs, tallies, marks } = sums;
   const stripHeight = Math.round(strips.pitch * 0.82);
   const topOf = (node: string): number => strips.top + nodes.indexOf(node) * strips.pitch;
@@ -35,19 +82,7 @@ export const Drawing = memo(function Drawing({ layout, sums, lanes = layout.node
   const arm = Math.round(em * (marks.length > fewMarks ? 0.18 : 0.28));
   return (
     <svg className={styles["drawing"]} width="100%" height={height} aria-hidden>
-      {bands.map((band, index) => {
-        const top = band.label?.top ?? strips.top;
-        return (
-          <rect
-            key={index}
-            className={styles["band"]}
-            x={band.left}
-            y={top}
-            width={band.right - band.left}
-            height={bottom - top}
-          />
-        );
-      })}
+      <Bands layout={layout} top={strips.top} />
       {nodes.map((node) => (
         <g key={node} transform={`translate(0 ${topOf(node) + stripHeight / 2})`}>
           <line x1={left} x2={right} y1={stripHeight / 2} y2={stripHeight / 2} />
@@ -69,23 +104,9 @@ export const Drawing = memo(function Drawing({ layout, sums, lanes = layout.node
         <text x={right} y={strips.bottom + em * 1.1}>
           latency
         </text>
-        {layout.waitTicks.map(({ px, text }) => (
-          <g key={text} transform={`translate(0 ${px})`}>
-            <line x1={left} x2={right} />
-            <text x={left - em * 0.6} dy="0.35em">
-              {text}
-            </text>
-          </g>
-        ))}
+        <ValueAxis layout={layout} ticks={layout.waitTicks} />
       </g>
-      {layout.timeTicks.map(({ px, text }) => (
-        <g key={px} transform={`translate(${px} ${bottom})`}>
-          <line y1={-em * 0.5} />
-          <text y={em * 1.1} textAnchor="middle">
-            {text}
-          </text>
-        </g>
-      ))}
+      <TimeAxis layout={layout} />
       <path className={styles["dots"]} strokeWidth={arm * 1.4} d={signs(true, "h.01")} />
       <path
         className={styles["crosses"]}

@@ -18,12 +18,12 @@ export interface Charted<Request extends ChartRequest = ChartRequest> {
   readonly faults: readonly ChartFault[];
 }
 
-interface Tick {
+export interface Tick {
   readonly px: number;
   readonly text: string;
 }
 
-interface FaultBand {
+export interface FaultBand {
   readonly fault: ChartFault;
   readonly left: number;
   readonly right: number;
@@ -56,7 +56,7 @@ const clamped = (value: number, least: number, most: number): number =>
   Math.max(least, Math.min(most, value));
 
 /** A name stands at the beginning of its band, in the first row that has room. */
-function bandsOf(
+export function bandsOf(
   { faults, span }: Charted,
   x: Layout["x"],
   rowHeight: number,
@@ -78,7 +78,7 @@ function bandsOf(
 
 const clockSteps = [10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600].map((seconds) => seconds * 1_000);
 
-function timeTicksOf({ from, to }: TimeSpan, origin: TimeMs, x: Layout["x"], count: number): Tick[] {
+export function timeTicksOf({ from, to }: TimeSpan, origin: TimeMs, x: Layout["x"], count: number): Tick[] {
   const least = (to - from) / count;
   const decimal = [1, 2, 5, 10].map((each) => each * 10 ** Math.floor(Math.log10(least)));
   const step =

@@ -16,9 +16,11 @@ type Wish = ReturnType<typeof useStudio.getState>["hunt"];
 const change = (changes: Partial<Wish>) =>
   useStudio.setState(({ hunt }) => ({ hunt: { ...hunt, ...changes } }));
 
+const rankOf = ({ hasStorm, lesson }: ScenarioInfo): number => (lesson !== null ? 2 : hasStorm ? 0 : 1);
+
 /** Lists storms first, because different seeds change them most. */
 const bySeedsWorth = (scenarios: readonly ScenarioInfo[]) =>
-  scenarios.toSorted((a, b) => Number(a.lesson !== null) - Number(b.lesson !== null));
+  scenarios.toSorted((a, b) => rankOf(a) - rankOf(b));
 
 export function HuntForm(props: {
   readonly scenarios: readonly ScenarioInfo[];

@@ -4,6 +4,7 @@ import { showToast } from "../base/toasts.ts";
 import { InputField } from "../base/ui/field.tsx";
 import { FormDialog } from "../base/ui/form.tsx";
 import { SettingsDialog } from "../compare/settings-dialog.tsx";
+import { CapacityDialog, ClientDialog } from "../controls/overload-dialogs.tsx";
 import { kindViews } from "../kinds/index.ts";
 import { DiskDialog } from "../storage/disk-dialog.tsx";
 import { RestartDialog } from "../storage/restart-dialog.tsx";
@@ -62,6 +63,8 @@ const dialogs: Partial<Record<NonNullable<Overlay>, ComponentType>> = {
   disk: DiskDialog,
   tidy: Tidy,
   settings: SettingsDialog,
+  client: ClientDialog,
+  capacity: CapacityDialog,
   ...Object.fromEntries(kindViews.flatMap((kind) => Object.entries(kind.dialogs ?? {}))),
 };
 

@@ -106,6 +106,8 @@ function actText(event: RecordedEvent): string {
       return stepText(event.detail);
     case "pace":
       return detail.pace === "slow" ? "slow motion" : "real speed";
+    case "capacity":
+      return detail.rate === undefined ? "no capacity limit" : `capacity ${detail.rate}/s`;
     case "hand-mode":
       return detail.on === true ? "by hand" : "no longer by hand";
     case "note":

@@ -44,6 +44,7 @@ export function scenarioInfoOf({ id, path, scenario, isRecorded }: LoadedScenari
     ...(scenario.steps.some((step) => step.do.some(({ name }) => name === "hold")) && {
       isDemonstration: true,
     }),
+    ...(scenario.storm !== undefined && { hasStorm: true }),
   };
 }
 

@@ -37,6 +37,8 @@ export interface ScenarioInfo {
   readonly isRecorded?: true;
   /** Present when it holds all messages, so that `hand.continue` can open it. */
   readonly isDemonstration?: true;
+  /** Present when it has a storm of random faults. */
+  readonly hasStorm?: true;
 }
 
 /** A step of the scenario that was carried out. */

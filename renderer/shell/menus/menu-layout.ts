@@ -70,6 +70,8 @@ const cluster = (node: string | null, { hosting, streams }: Partial<KindViews>):
   "data.read",
   "load.toggle",
   submenu("Rate of the load", "load.rate.*"),
+  submenu("Load client", "load.client.*"),
+  "load.capacity",
   submenu(
     "Pace",
     "pace.*",
