@@ -16,6 +16,7 @@ import {
   demonstrations,
   everyFile,
   files,
+  incidents,
   oldFiles,
   recordedLessons,
   sourceOf,
@@ -48,13 +49,13 @@ describe("every file", () => {
     },
   );
 
-  it("is a demonstration or a storm", () => {
-    expect([...demonstrations, ...storms].sort()).toEqual(files);
+  it("is a demonstration, a storm or an incident", () => {
+    expect([...demonstrations, ...storms, ...incidents].sort()).toEqual(files);
   });
 });
 
 describe("simulated", () => {
-  it.each(files.flatMap((file) => seeds.map((seed) => [file, seed] as const)))(
+  it.each([...demonstrations, ...storms].flatMap((file) => seeds.map((seed) => [file, seed] as const)))(
     "%s holds under seed %i",
     (file, seed) => {
       const { verdict, eventLog } = runOf(textOf(file), seed);
