@@ -4,7 +4,7 @@
  */
 import { counted, ordinal } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
-import { anomalyLabels, caveats, describeUnseen } from "../../trace/impact/table.ts";
+import { anomalyLabels, caveats, describeUnseen, hasRetries, retriesNote } from "../../trace/impact/table.ts";
 import {
   attemptsRow,
   countRow,
@@ -17,6 +17,7 @@ import {
   timeRow,
 } from "./rows.ts";
 import type { RunFigures } from "../../trace/outline/run-figures.ts";
+import { togetherMs } from "../../trace/impact/phases.ts";
 import { countAt, groupLabel, groupsOf, type NodeGroup } from "../../trace/impact/groups.ts";
 
 /** Of more faults, those with the most failed requests are listed. */
@@ -59,6 +60,8 @@ interface MatchedFault {
   readonly found: readonly FaultFigures[];
   readonly byColumn: readonly (readonly FaultFigures[])[];
   readonly samples: Samples;
+  /** The titles of the faults that began and ended with it, and have no section of their own. */
+  readonly partners?: readonly string[];
 }
 
 const keyOf = ({ title, turn }: FaultFigures): string => `${turn} ${title}`;
@@ -85,6 +88,32 @@ function faultsOf(columns: readonly Column[]): MatchedFault[] {
   }));
 }
 
+/** The same requests began during both, apart from those between two signals to real processes. */
+function areSimultaneous(a: MatchedFault, b: MatchedFault): boolean {
+  const isAlike = ({ alongside, during, durationMs }: FaultFigures, other: FaultFigures): boolean =>
+    alongside.includes(other.title) &&
+    Math.abs((durationMs ?? 0) - (other.durationMs ?? 0)) < togetherMs &&
+    Math.abs(during.requests - other.during.requests) <= during.requests / 100 &&
+    Math.abs(during.failed - other.during.failed) <= during.requests / 100;
+  return a.byColumn.every((seeds, column) => {
+    const others = b.byColumn[column]!;
+    return seeds.length === others.length && seeds.every((fault, seed) => isAlike(fault, others[seed]!));
+  });
+}
+
+/** Faults of single nodes that happen together would have the same section twice. */
+function joinSimultaneous(faults: readonly MatchedFault[]): MatchedFault[] {
+  const isOfNode = ({ found }: MatchedFault) => found[0]!.sides.length === 1 && found[0]!.turn === 1;
+  const firstOf = (fault: MatchedFault) =>
+    (isOfNode(fault) &&
+      faults.find((other) => isOfNode(other) && (other === fault || areSimultaneous(other, fault)))) ||
+    fault;
+  return Array.from(Map.groupBy(faults, firstOf).values(), ([first, ...others]) => ({
+    ...first!,
+    partners: others.map(({ found }) => found[0]!.title),
+  }));
+}
+
 // Seeds differ by milliseconds.
 const rounded = (ms: number): string => duration(ms < 1_000 ? Math.round(ms) : Math.round(ms / 100) * 100);
 
@@ -96,12 +125,14 @@ function describeLength(found: readonly FaultFigures[]): string {
   return `for ${range}${lengths.length < found.length ? ", or until the end" : ""}`;
 }
 
-function describeFault({ found }: MatchedFault): string {
+function describeFault({ found, partners = [] }: MatchedFault): string {
   const { title, turn } = found[0]!;
-  const others = [...new Set(found.flatMap(({ alongside }) => alongside))].map((each) => `“${each}”`);
+  const quoted = (each: string): string => `“${each}”`;
+  const overlapping = new Set(found.flatMap(({ alongside }) => alongside));
+  const others = [...overlapping].filter((each) => !partners.includes(each)).map(quoted);
   const named = others.length > namedMax ? counted(others.length, "other fault") : others.join(", ");
   const which = turn === 1 ? "" : `the ${ordinal(turn)} `;
-  return `During ${which}“${title}” (${describeLength(found)})${others.length === 0 ? "" : `, which overlaps with ${named}`}`;
+  return `During ${which}${[title, ...partners].map(quoted).join(" and ")} (${describeLength(found)})${others.length === 0 ? "" : `, which overlaps with ${named}`}`;
 }
 
 function faultSection(fault: MatchedFault, whole: Samples): Section {
@@ -137,9 +168,7 @@ function faultSection(fault: MatchedFault, whole: Samples): Section {
 }
 
 const attemptRows = (samples: Samples): Row[] =>
-  samples.flat().some(({ requests, attempts = requests }) => attempts > requests)
-    ? [attemptsRow(samples)]
-    : [];
+  samples.flat().some(hasRetries) ? [attemptsRow(samples)] : [];
 
 /** None if all runs have recovered at once. */
 function aftermathRows({ found, byColumn }: MatchedFault): Row[] {
@@ -207,7 +236,8 @@ const worst = ({ found }: MatchedFault) => Math.max(...found.map(({ during }) =>
 export function sideBySide(columns: readonly Column[], { headline, conditions, notes }: Words): SideBySide {
   const whole = columns.map(({ runs }) => runs.map((run) => run.whole));
   const matched = faultsOf(columns);
-  const faults = matched.filter(({ found }) => found.some(({ during }) => during.requests > 0));
+  const withRequests = matched.filter(({ found }) => found.some(({ during }) => during.requests > 0));
+  const faults = joinSimultaneous(withRequests);
   const unlisted = faults.toSorted((a, b) => worst(b) - worst(a)).slice(faultsMax);
   const listed = faults.filter((fault) => !unlisted.includes(fault));
   const isPartial = listed.some(({ samples }) =>
@@ -228,13 +258,16 @@ export function sideBySide(columns: readonly Column[], { headline, conditions, n
       ...notes,
       ...(isLacking ? [`“${noFigure}” means that the fault did not occur in that run.`] : []),
       ...(isPartial ? ["The seeds had different faults. A range covers the seeds that had the fault."] : []),
-      ...(faults.length < matched.length ? ["Faults during which no request began are not listed."] : []),
+      ...(withRequests.length < matched.length
+        ? ["Faults during which no request began are not listed."]
+        : []),
       ...(unlisted.length > 0
         ? [`Of ${faults.length} faults, the ${faultsMax} with the most failed requests are listed.`]
         : []),
       ...(whole.flat().some(({ failed }) => failed > 0)
         ? ["“Failed” includes requests whose outcome is unknown."]
         : []),
+      ...(whole.flat().some(hasRetries) ? [retriesNote] : []),
       ...caveatsOf(columns),
     ],
   };

@@ -28,7 +28,7 @@ export interface ClientOutcome {
   readonly isOk: boolean;
   /** A write that has not succeeded, and may have taken effect all the same. */
   readonly isUnknown?: true;
-  /** Only for a request of the retrying client. `node` and `state` are those of the last attempt. */
+  /** Only for a request of the retrying client. `node` and `state` are those of the first attempt. */
   readonly attempts?: number;
   readonly witness: Witness;
   /** As in its row of the outline. */

@@ -7,7 +7,7 @@ import type { Recovery } from "./recovery.ts";
 /** "Before" and "after" are at most so long. */
 const asideMsMax = 60_000;
 /** Faults that begin or end within this time of each other do so together, like the kills of several nodes. */
-const togetherMs = 500;
+export const togetherMs = 500;
 
 /** Of such a fault, like the kill of a restart, the clients see mostly what follows. */
 export const isOverAtOnce = ({ from, to }: TimeSpan): boolean => to - from < togetherMs;

@@ -155,6 +155,10 @@ function headlineOf(impact: FaultImpact): string {
   ].join(" ");
 }
 
+export const hasRetries = ({ requests, attempts = requests }: Figures): boolean => attempts > requests;
+
+export const retriesNote = "A retried request counts once, at the node of its first attempt.";
+
 export const caveats = {
   client: [],
   part: ["This page has only a part of the requests. session.lightcone has them all."],
@@ -211,6 +215,7 @@ export function impactTable(impact: FaultImpact): ImpactTable {
     rows: rowsOf(columns, impact),
     notes: [
       ...notesOf(impact),
+      ...(columns.some(hasRetries) ? [retriesNote] : []),
       ...(impact.hasGap === true
         ? ["The recording has a gap in this period, so requests may be missing."]
         : []),

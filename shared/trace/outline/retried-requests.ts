@@ -81,8 +81,10 @@ export class RetriedRequests implements Watcher {
     // The event to explain comes first. Only the client knows why it has retried.
     const first = attempts.length === 1 && reply !== undefined ? reply : event;
     const events = [...new Set([first, served?.asked, reply, event].flatMap((each) => each?.id ?? []))];
-    const span = { from: last.from + roundingMs, to: isOk ? last.to : last.to + roundingMs };
-    const state = stream.model.lifetimes.stateDuring(last.node, span);
+    // By its last attempt, a dead node would have only the requests that have failed.
+    const { node, from, to, error } = attempts[0]!;
+    const span = { from: from + roundingMs, to: error === undefined ? to : to + roundingMs };
+    const state = stream.model.lifetimes.stateDuring(node, span);
     requests.buckets.count("requests", at, 1);
     if (!isOk) requests.buckets.count("failed", at, 1);
     this.#loads.count(parent, at, 1, Number(!isOk));
@@ -90,7 +92,7 @@ export class RetriedRequests implements Watcher {
       id,
       {
         kind: opAsked(event) === "get" ? "read" : "write",
-        node: last.node,
+        node,
         ...(state !== "running" && { state }),
         at,
         endedAt: event.at,
@@ -106,7 +108,7 @@ export class RetriedRequests implements Watcher {
       id,
       kind: "request",
       at,
-      title: `${keyTitle(event)}, at ${listed([...new Set(attempts.map(({ node }) => node))])}`,
+      title: `${keyTitle(event)}, at ${listed([...new Set(attempts.map((each) => each.node))])}`,
       outcome: this.#describeOutcome(attempts, reply),
       status: isOk ? "ok" : "failed",
       subject: {

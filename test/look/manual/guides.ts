@@ -1,5 +1,7 @@
-/** A conflict in the export dialog, and a restart with its recovery, as the guides make them. */
-import { outlineRow } from "../../renderer/shell/ways.ts";
+/** A conflict in the export dialog, a restart with its recovery, and a retry storm, as the guides make them. */
+import { openSettings, simulateSettings } from "../../renderer/compare/first-experiment.ts";
+import { causeRetryStorm } from "../../renderer/requests/retry-storm.ts";
+import { enlarge, outlineRow } from "../../renderer/shell/ways.ts";
 import { cutOffTwo, write } from "../../renderer/timeline/story/by-hand.ts";
 import type { Scene } from "./scenes.ts";
 
@@ -19,6 +21,21 @@ export const exportDialog: Scene = {
     await dialog.getByRole("button", { name: "Next" }).click();
     await dialog.getByText("Version vectors of cart").waitFor();
     await take("export", dialog);
+  },
+};
+
+export const retryStorm: Scene = {
+  pictures: ["retry-storm", "retry-storm-settings"],
+  flags: [],
+  size: [1366, 768],
+  async play({ page, take }) {
+    const seconds = { before: 10, during: 8, after: 30 };
+    await causeRetryStorm(page, (phase) => page.waitForTimeout(1_000 * seconds[phase]));
+    await enlarge(page, "chart");
+    await take("retry-storm");
+    await openSettings(page);
+    await simulateSettings(page);
+    await take("retry-storm-settings");
   },
 };
 

@@ -34,7 +34,7 @@ import {
 import { animation, writeOtherKeys } from "./animation.ts";
 import { firstApplication } from "./first-application.ts";
 import { tryHunt, tryLesson, tryServer } from "./first-examples.ts";
-import { exportDialog, restart } from "./guides.ts";
+import { exportDialog, restart, retryStorm } from "./guides.ts";
 import { joined } from "./joined.ts";
 import { systemProof } from "./system-proof.ts";
 
@@ -515,6 +515,7 @@ export const scenes: readonly Scene[] = [
   requests,
   labByHand,
   restart,
+  retryStorm,
   exportDialog,
   merkle,
   raft,

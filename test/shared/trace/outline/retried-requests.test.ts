@@ -1,0 +1,158 @@
+/** The figures of a retrying client come from the events. Here they are compared with the calls that the clients made. */
+import { expect, it } from "vitest";
+import { drawFrom } from "../../../../shared/draw.ts";
+import { detailOf, isLab } from "../../../../shared/events/typed.ts";
+import { attemptQuestions } from "../../../../shared/explain/causes/attempts.ts";
+import type { DataRequest } from "../../../../shared/scenario/run.types.ts";
+import type { Figures } from "../../../../shared/trace/impact/figures.ts";
+import { impactTable } from "../../../../shared/trace/impact/table.ts";
+import { OutlineFold } from "../../../../shared/trace/outline/fold.ts";
+import { chartOf, outlineOf } from "../../../../shared/trace/outline/outline.ts";
+import { figuresOfFold, runFigures } from "../../../../shared/trace/outline/run-figures.ts";
+import { sweepSeeds } from "../../../sweep.ts";
+import { playedSource } from "../../explain/causes/played.ts";
+
+function generated(seed: number) {
+  const draw = drawFrom(seed);
+  const [fault, end] = draw.one([
+    [{ pause: "node-2" }, { resume: "node-2" }],
+    [{ kill: "node-2" }, { restart: "node-2" }],
+    [{ isolate: "node-2" }, { heal: "cuts" }],
+  ]);
+  const capacity = draw.chance(0.7) && { rate: draw.between(11, 16), queue: draw.one([0, 3, 2_000]) };
+  const client = {
+    timeout: draw.one(["300ms", "1s"]),
+    retries: draw.between(1, 3),
+    backoff: draw.one(["0ms", "100ms"]),
+    retryOn: draw.one(["other-node", "same-node"]),
+  };
+  const played = playedSource(
+    {
+      name: "Retries",
+      rarePaths: false,
+      cluster: { nodes: 4, ...(capacity && { capacity }) },
+      load: { rate: 30, for: "8s", client, consistency: draw.one(["eventual", "eventual", "strong"]) },
+      steps: [
+        { at: "2s", do: fault },
+        { at: "4s", do: end },
+      ],
+    } as never,
+    seed,
+  );
+  expect(played.verdict.broken).toBeNull();
+  const { calls, span } = played.record;
+  const attempts = calls.flatMap(({ call, invokedAt, returnedAt, outcome }) => {
+    const { attempt, op } = call.request as DataRequest;
+    const [from, to] = [span!.from + invokedAt, span!.from + returnedAt!];
+    return attempt === undefined ? [] : { ...attempt, op, node: call.node, from, to, outcome };
+  });
+  const requests = Array.from(Map.groupBy(attempts, ({ of }) => of).values(), (own) => ({
+    ...own[0]!,
+    to: own.at(-1)!.to,
+    attempts: own.length,
+    isOk: own.at(-1)!.outcome === "ok",
+    isUnknown: own.at(-1)!.outcome !== "ok" && own.some(({ outcome }) => outcome === "unknown"),
+  }));
+  return { ...played, attempts, requests, capacity };
+}
+
+const runs = new Map<number, ReturnType<typeof generated>>();
+const runOf = (seed: number) => runs.get(seed) ?? runs.set(seed, generated(seed)).get(seed)!;
+type Noted = ReturnType<typeof generated>["requests"];
+
+const countOf = (noted: Noted) => ({
+  requests: noted.length,
+  failed: noted.filter(({ isOk }) => !isOk).length,
+  unknown: noted.filter(({ isUnknown }) => isUnknown).length,
+});
+
+function expectFigures(figures: Figures, noted: Noted): void {
+  expect(figures).toMatchObject(countOf(noted));
+  expect(figures.attempts).toBe(noted.reduce((sum, { attempts }) => sum + attempts, 0));
+  for (const [node, own] of Map.groupBy(noted, (each) => each.node))
+    expect(figures.byNode[node], node).toEqual(countOf(own));
+  for (const kind of ["reads", "writes"] as const) {
+    const times = noted
+      .filter(({ op, isOk }) => isOk && (op === "get") === (kind === "reads"))
+      .map(({ from, to }) => to - from)
+      .sort((a, b) => a - b);
+    if (times.length === 0) expect(figures[kind]).toBeNull();
+    else expect(figures[kind]!.medianMs, kind).toBeCloseTo(times[Math.ceil(times.length / 2) - 1]!, 1);
+  }
+}
+
+const seeds = sweepSeeds(12, 2);
+
+it.each(seeds)("seed %i: a request counts once, and its latency covers all attempts", (seed) => {
+  const { eventLog, record, requests } = runOf(seed);
+  expect(requests.some(({ attempts }) => attempts > 1)).toBe(true);
+  expectFigures(runFigures(record.events).whole, requests);
+
+  const { impact } = outlineOf(eventLog).rows.find((row) => row.impact !== undefined)!;
+  const { from, to } = chartOf(eventLog)!.faults[0]!;
+  const after = requests.filter((each) => each.from >= to!);
+  expectFigures(
+    impact!.during,
+    requests.filter((each) => from <= each.from && each.from < to!),
+  );
+  expectFigures(impact!.after!, after);
+  expect(impactTable(impact!).rows.map(({ label }) => label)).toContain("attempts per request");
+  const { recovery } = impact!;
+  if (recovery === undefined) return;
+  const later = after.filter((each) => each.from > to! + recovery.ms + 0.01);
+  if (recovery.isRecovered) expect(countOf(later).failed).toBe(recovery.isolated);
+  else expect(countOf(after.toSorted((a, b) => a.to - b.to).slice(-20)).failed).toBeGreaterThan(4);
+});
+
+it.each(seeds)("seed %i: the chart has the requests and retries of each second", (seed) => {
+  const { eventLog, attempts, requests, capacity } = runOf(seed);
+  const { sums, throughput } = chartOf(eventLog)!;
+  const { columns, columnMs } = throughput!;
+  const isIn = (column: number) => (each: { from: number }) =>
+    Math.floor((each.from - sums.origin) / columnMs) === column;
+  expect(columns).toMatchObject(
+    columns.map((_, column) => {
+      const { requests: count, failed } = countOf(requests.filter(isIn(column)));
+      const retries = attempts.filter(isIn(column)).filter(({ number }) => number > 1).length;
+      return { requests: count, failed, retries };
+    }),
+  );
+  const [limits, longest] = [
+    columns.map((each) => each.capacity),
+    Math.max(...columns.map((each) => each.queue)),
+  ];
+  if (capacity === false) expect([new Set(limits), longest]).toEqual([new Set([null]), 0]);
+  else {
+    expect(limits).toContain(4 * capacity.rate);
+    expect(longest).toBeLessThanOrEqual(capacity.queue);
+    expect(longest > 0).toBe(capacity.queue > 0);
+  }
+});
+
+it.each(seeds)("seed %i: the figures are the same when the events arrive in batches", (seed) => {
+  const { events } = runOf(seed).record;
+  const fold = new OutlineFold(events[0]!);
+  // The lab records at once, and the nodes' events arrive later.
+  for (let start = 0; start < events.length; start += 150) {
+    const batch = events.slice(start, start + 150);
+    fold.take(batch.filter(({ op }) => op === "lab"));
+    fold.take(batch.filter(({ op }) => op !== "lab"));
+    fold.chart();
+  }
+  expect(figuresOfFold(fold)).toEqual(runFigures(events));
+});
+
+it.each(seeds)("seed %i: a retried request is explained attempt by attempt", (seed) => {
+  const { eventLog, inquiry, attempts } = runOf(seed);
+  const retried = eventLog.lab.filter(
+    (event) => isLab(event, "client-request") && detailOf(event, "client-request").attempts!.length > 1,
+  );
+  for (const event of retried.filter((_, index) => index % 5 === 0)) {
+    const own = attempts.filter(({ of }) => of === detailOf(event, "client-request").id);
+    const draft = attemptQuestions(inquiry, event)[0]!.explain();
+    const { answer, refuted = [] } = inquiry.checked(draft);
+    expect(refuted).toEqual([]);
+    expect(draft.question.endsWith("fail?")).toBe(own.at(-1)!.outcome !== "ok");
+    for (const { number, node } of own) expect(answer).toContain(`Attempt ${number}: ${node}`);
+  }
+});
