@@ -11,7 +11,6 @@ import type { RequestSums, ThroughputColumn, ThroughputSums } from "../impact/su
 import type { TimeSpan } from "../search/subject.ts";
 import type { FaultStream } from "./fault-stream.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
-import type { Watcher } from "./kind.ts";
 
 type Column = Pick<ThroughputColumn, "retries" | "queue">;
 
@@ -25,7 +24,7 @@ const joined = (a: Column, b: Column = empty): Column => ({
   queue: Math.max(a.queue, b.queue),
 });
 
-export class Throughput implements Watcher {
+export class Throughput {
   readonly #origin: TimeMs;
   readonly #stream: FaultStream;
   readonly #width: Cell<number>;
