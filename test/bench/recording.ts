@@ -193,7 +193,7 @@ const foreignWays: Record<
   async upload(page, _lab, path) {
     await goTo(page, "Recordings");
     const choosing = page.waitForEvent("filechooser");
-    await page.getByRole("button", { name: /^Import/ }).click();
+    await page.getByRole("button", { name: "Import…" }).click();
     const chooser = await choosing;
     return () => chooser.setFiles(path);
   },

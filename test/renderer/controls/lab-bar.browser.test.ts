@@ -159,7 +159,7 @@ describe("the lab bar", () => {
       await end.click();
       await end.waitFor({ state: "detached" });
     }
-    await page.setViewportSize({ width: 1920, height: 1080 });
+    await page.setViewportSize({ width: 2560, height: 1080 });
     await hasChips("node-1 → node-2 blocked", "node-1 → node-2: loss 25 %", "node-1: disk slow by 5 ms");
     await form().waitFor({ state: "detached" });
     await press("End: node-1 → node-2 blocked");

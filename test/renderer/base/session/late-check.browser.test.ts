@@ -21,7 +21,7 @@ async function importLong(name: string, change: string): Promise<void> {
     .close();
   await goTo(real.page, "Recordings");
   const choosing = real.page.waitForEvent("filechooser");
-  await real.page.getByRole("button", { name: /^Import/ }).click();
+  await real.page.getByRole("button", { name: "Import…" }).click();
   await (await choosing).setFiles(file.path);
 }
 
