@@ -62,7 +62,7 @@ export function handleControl(
     case "hand":
       return followHand(message.order, running, line);
     case "capacity":
-      return running.host.queue.set(message.capacity);
+      return running.host.setCapacity(message.capacity);
     case "stop":
       return end(message.leave);
     default:

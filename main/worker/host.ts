@@ -25,7 +25,7 @@
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { asRequestId, type NodeId, type RequestId, type TimeMs } from "../../shared/ids.ts";
 import type { NodeTime } from "../../shared/node/node-time.ts";
-import { RequestQueue } from "../../shared/node/request-queue.ts";
+import { type Capacity, RequestQueue } from "../../shared/node/request-queue.ts";
 import { Stepper } from "../../shared/node/stepper.ts";
 import type { Transaction } from "../../shared/node/tables/types.ts";
 import type {
@@ -158,10 +158,12 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
     this.#options = options;
     this.#stepper = new Stepper(options.core, options.time);
     const { host: time } = options.time;
-    const whenAwake = (action: () => void) =>
-      void (this.#frozen === null ? action() : this.#thawed.push(action));
     this.queue = new RequestQueue(
-      { now: () => time.now(), after: (ms, action) => time.after(ms, () => whenAwake(action)) },
+      {
+        now: () => time.now(),
+        after: (ms, action) => time.after(ms, () => this.#whenAwake(action)),
+        isStopped: () => options.time.isStopped,
+      },
       (event) => this.emit(event),
     );
     this.#requestPrefix = `${options.node}.${options.life.toString(36)}.`;
@@ -182,15 +184,25 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
     return (this.#frozen?.length ?? 0) + this.#thawed.length;
   }
 
-  /** The number of requests that the core has not answered yet. */
+  /** The number of requests that are queued, or that the core has not answered yet. */
   get openRequests(): number {
-    return this.#waiting.size;
+    return this.#waiting.size + this.queue.length;
   }
 
   /** Returns undefined unless the host is frozen; then a promise that resolves with the thaw. */
   awake(): Promise<void> | undefined {
     if (this.#frozen === null) return undefined;
     return new Promise((resolve) => this.#thawed.push(resolve));
+  }
+
+  /** A frozen host applies it at the thaw, because it may admit or reject queued requests. */
+  setCapacity(capacity: Capacity | null): void {
+    this.#whenAwake(() => this.queue.set(capacity));
+  }
+
+  #whenAwake(action: () => void): void {
+    if (this.#frozen === null) action();
+    else this.#thawed.push(action);
   }
 
   input(input: NodeInput): void {

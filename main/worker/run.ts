@@ -138,6 +138,8 @@ class NodeProcess {
     const { host } = running;
     running.labs.forbidFaults();
     host.thaw();
+    // Queued requests are rejected now, while their clients can still be told and the lab still gets events.
+    host.setCapacity(null);
     if (ending === "stay") await stopAndStay(running, this.#setup.options);
     if (ending === "leave") await drainAndLeave(running, this.#setup.options);
     await host.flushed();

@@ -5,6 +5,8 @@
  * A request stays in the queue when its client gives up, as in most servers. That wasted work is what keeps a retry storm
  * going after its trigger has ended.
  *
+ * While messages are delivered by hand, the nodes' time stands. The queue then holds its requests, and new ones pass it.
+ *
  * Source: Bronson, Aghayev, Charapko and Zhu 2021, "Metastable Failures in Distributed Systems", §2.1.
  */
 import type { NodeEventDetails } from "../events/names.ts";
@@ -25,6 +27,11 @@ export interface QueuedRequest {
   reject(): void;
 }
 
+export interface QueueTime extends HostTime {
+  /** Whether the nodes' time stands. */
+  readonly isStopped?: () => boolean;
+}
+
 export const busyError = {
   code: "busy",
   message: "The node's request queue has no room for this request; try again later, or use another node.",
@@ -34,9 +41,11 @@ export const busyError = {
 const reportEveryMs = 1_000;
 /** A late timer is made up for, but not a pause: the node does no work meanwhile. */
 const lateMsMax = 100;
+/** How often a queue that is held checks whether the nodes' time runs again. */
+const heldMs = 100;
 
 export class RequestQueue {
-  readonly #time: HostTime;
+  readonly #time: QueueTime;
   readonly #emit: (event: Emitted) => void;
   readonly #waiting: { readonly request: QueuedRequest; readonly since: TimeMs }[] = [];
   #capacity: Capacity | null = null;
@@ -47,7 +56,7 @@ export class RequestQueue {
   #report: NodeEventDetails["queue"] = { longest: 0, rejected: 0 };
 
   /** The timers of `time` must not fire while the node is paused. */
-  constructor(time: HostTime, emit: (event: Emitted) => void) {
+  constructor(time: QueueTime, emit: (event: Emitted) => void) {
     this.#time = time;
     this.#emit = emit;
   }
@@ -56,20 +65,24 @@ export class RequestQueue {
     return this.#capacity !== null;
   }
 
+  get length(): number {
+    return this.#waiting.length;
+  }
+
   /** Rejects the newest requests that no longer fit. Without a capacity there is no queue, so none fits. */
   set(capacity: Capacity | null): void {
     this.#capacity = capacity;
     for (const { request } of this.#waiting.splice(capacity?.queue ?? 0)) this.#reject(request);
     this.#cancelAdmission?.();
     this.#cancelAdmission = null;
-    if (capacity === null) return this.#sendReport();
-    this.#freeAt = Math.min(this.#freeAt, this.#time.now() + 1_000 / capacity.rate);
-    this.#admitDue();
+    this.#freeAt = Math.min(this.#freeAt, this.#time.now() + (capacity === null ? 0 : 1_000 / capacity.rate));
+    if (capacity === null) this.#sendReport();
+    else this.#admitDue();
   }
 
   offer(request: QueuedRequest): void {
     const capacity = this.#capacity;
-    if (capacity === null) return request.admit(0);
+    if (capacity === null || this.#time.isStopped?.() === true) return request.admit(0);
     const now = this.#time.now();
     if (this.#waiting.length === 0 && this.#freeAt <= now) {
       this.#freeAt = now + 1_000 / capacity.rate;
@@ -98,7 +111,8 @@ export class RequestQueue {
 
   #admitDue(): void {
     const now = this.#time.now();
-    if (now - this.#freeAt > lateMsMax) this.#freeAt = now;
+    if (this.#waiting.length > 0 && this.#time.isStopped?.() === true) this.#freeAt = now + heldMs;
+    else if (now - this.#freeAt > lateMsMax) this.#freeAt = now;
     while (this.#capacity !== null && this.#waiting.length > 0 && this.#freeAt <= now) {
       const { request, since } = this.#waiting.shift()!;
       this.#freeAt += 1_000 / this.#capacity.rate;

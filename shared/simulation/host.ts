@@ -180,9 +180,12 @@ export class SimulatedHost {
       this.#time.after(Math.ceil(ms * 1_000), () => this.#whenAwake(() => void (isCancelled || action())));
       return () => void (isCancelled = true);
     };
-    const queue = (this.#queue ??= new RequestQueue({ now: () => this.#time.now, after }, (event) =>
-      this.emit(event),
-    ));
+    const time = {
+      now: () => this.#time.now,
+      after,
+      isStopped: () => this.#owner.nodeTime?.isStopped === true,
+    };
+    const queue = (this.#queue ??= new RequestQueue(time, (event) => this.emit(event)));
     this.#whenAwake(() => queue.set(capacity));
   }
 

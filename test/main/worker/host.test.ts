@@ -423,3 +423,18 @@ it("a clock that is set while the node runs shows in the next stamp", () => {
   }
   expect(stamps[1]! - stamps[0]!).toBeGreaterThan(year - 1_000);
 });
+
+it("a frozen host holds its request queue, also when the capacity changes", () => {
+  makeHost();
+  host.setCapacity({ rate: 0.1, queue: 1 });
+  for (const name of ["first", "second"])
+    host.queue.offer({
+      admit: () => void journal.push(`${name} admitted`),
+      reject: () => void journal.push(`${name} rejected`),
+    });
+  host.freeze();
+  host.setCapacity(null);
+  expect([journal, host.openRequests]).toEqual([["first admitted"], 1]);
+  host.thaw();
+  expect(journal).toEqual(["first admitted", "second rejected"]);
+});
