@@ -11,6 +11,7 @@ import { lastingCores } from "./cores/lasting.ts";
 import { memberCores } from "./cores/members.ts";
 import { raftCores } from "./cores/raft.ts";
 import { replicaCores } from "./cores/replicas.ts";
+import { retryCores } from "./cores/retries.ts";
 import { snapshotCores } from "./cores/snapshots.ts";
 import { startCores } from "./cores/starts.ts";
 import { treeCores } from "./cores/trees.ts";
@@ -23,6 +24,7 @@ export const brokenCores: readonly BrokenCore[] = [
   ...replicaCores,
   ...memberCores,
   ...joinCores,
+  ...retryCores,
   ...lastingCores,
   ...startCores,
   ...cleanupCores,

@@ -25,7 +25,8 @@ export const addsTo = (strategy: ConflictStrategy): boolean => strategy === "cou
 
 /**
  * Tells the writes of a plan that have no such promise. An abandoned attempt may wait in a queue for minutes, so its key
- * may have forgotten the idempotency key by then, or the cluster may have other quorums.
+ * may have forgotten the idempotency key by then, or the cluster may have other quorums. With last-write-wins, an attempt
+ * that has asked the replicas before the retry may write after it, and then has the later stamp.
  */
 export function repeatableWrites(scenario: Scenario, plan: Plan): (write: DataAction) => boolean {
   const { cluster } = scenario;
@@ -37,9 +38,10 @@ export function repeatableWrites(scenario: Scenario, plan: Plan): (write: DataAc
     (key) => key,
   );
   return ({ name, value }) => {
-    if (isStrong(value, cluster) || (name === "put" && addsTo(strategies.of(value.key as Key)))) return false;
-    return (
-      changesQuorums || !isCarriedOutOnce(value, scenario) || writesByKey.get(value.key)!.length > marksMax
-    );
+    if (isStrong(value, cluster)) return false;
+    if (writesByKey.get(value.key)!.length > marksMax) return true;
+    const strategy = strategies.of(value.key as Key);
+    if (name === "put" && value.context === "blind" && addsTo(strategy)) return false;
+    return strategy === "last-write-wins" || changesQuorums || !isCarriedOutOnce(value, scenario);
   };
 }

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { checkAnswers } from "../../../../shared/checks/check-answers.ts";
 import type { ModelName } from "../../../../shared/checks/model-table.ts";
+import { historyToJsonLines } from "../../../../shared/checks/reading/json-lines.ts";
 import { SessionHistory } from "../../../../shared/checks/recorded/session-history.ts";
 import type { History } from "../../../../shared/checks/types.ts";
 import { asKey, asNodeId, asRequestId } from "../../../../shared/ids.ts";
@@ -10,7 +11,7 @@ import type { Detail, TraceEvent } from "../../../../shared/events/event.ts";
 import { callOf, get, put } from "../../scenario/expectations/record.ts";
 import { failed } from "../../scenario/scripted-world.ts";
 import { noLimits } from "../histories.ts";
-import { read } from "../history-files.ts";
+import { notesOn, read } from "../history-files.ts";
 
 const verdictOf = (history: History, model: ModelName = "kv") =>
   checkAnswers(model, history, noLimits).verdict;
@@ -85,6 +86,52 @@ describe("a write repeated under its token", () => {
       callOf("A", get("lamp"), { values: [] }),
     ];
     expect(verdictOf(storeHistoryOf({ calls: late, events: [] }))).toBe("invalid");
+  });
+});
+
+describe("a write whose attempts may each take effect", () => {
+  const marked = (text: string) => lines(text).replaceAll('"token":"t"', '"token":"t","may-repeat?":true');
+  const retried = "A put red t; A info; A put red t; A ok";
+  const blue = "B put blue; B ok; B get; B ok blue";
+
+  it.each([
+    ["comes back late", `${retried}; ${blue}; B get; B ok red`, "valid", "invalid"],
+    [
+      "comes back without any answer",
+      `A put red t; A info; A put red t; A info; B get; B ok red; ${blue}; B get; B ok red`,
+      "valid",
+      "invalid",
+    ],
+    [
+      "was acknowledged for its first attempt",
+      `A put red t; A info; B get; B ok red; ${blue}; A put red t; A ok; B get; B ok blue`,
+      "valid",
+      "valid",
+    ],
+    ["is lost", `${retried}; B get; B ok`, "invalid", "invalid"],
+    [
+      "comes back after a rejected attempt",
+      `A put red t; A fail; A put red t; A ok; ${blue}; B get; B ok red`,
+      "invalid",
+      "invalid",
+    ],
+    [
+      "comes back more often than it was sent",
+      `${retried}; B get; B ok red; ${blue}; B get; B ok red; C put green; C ok; B get; B ok red`,
+      "invalid",
+      "invalid",
+    ],
+  ])("%s", (_, text, withMark, withoutMark) => {
+    const history = read(marked(text));
+    expect(verdictOf(history)).toBe(withMark);
+    expect(verdictOf(read(historyToJsonLines(history)))).toBe(withMark);
+    expect(verdictOf(read(lines(text)))).toBe(withoutMark);
+  });
+
+  it("has a mark that is neither true nor false pointed out", () => {
+    expect(notesOn(marked(retried).replace("true", '"yes"')).join()).toMatch(
+      /may-repeat\?.* must be true or false/,
+    );
   });
 });
 

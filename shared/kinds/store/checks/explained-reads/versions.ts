@@ -44,7 +44,9 @@ export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Un
       sources.push(source);
     }
     if (isLastOnly && sources.length > 1) return notOne(read, sources);
-    const found = missing(read, sources) ?? returned(read, sources);
+    // A value that was written several times may come from any of those writes.
+    const possible = read.shown.flatMap((value) => puts.get(value)!.filter((put) => isInTime(read, put)));
+    const found = missing(read, possible) ?? returned(read, sources);
     if (found !== null) return found;
   }
   return null;
