@@ -38,6 +38,8 @@ const grantedBy = {
   choices: ["algorithm", "keys"],
   /** Lightcone does not host the node's code. */
   foreign: ["program", "system"],
+  /** The load can have a configured client, and the nodes a capacity. */
+  overload: ["ring"],
   // Of real servers, the system file says how far these four go, and their dialect checks that.
   /** Clients can put, get and delete. */
   requests: ["keys", "system"],
@@ -70,7 +72,8 @@ export const featuresMeeting = (need: Requirement): readonly [Feature, ...Featur
   isFeature(need) ? [need] : grantedBy[need];
 
 /** Its name in a refusal. */
-export const describeNeed = (need: Requirement): string => featureNames[featuresMeeting(need)[0]];
+export const describeNeed = (need: Requirement): string =>
+  need === "overload" ? "retrying client or request queue" : featureNames[featuresMeeting(need)[0]];
 
 export function isAble(has: readonly Feature[], ability: Ability): boolean {
   const hasAny = (features: readonly Feature[]) => features.some((feature) => has.includes(feature));

@@ -29,10 +29,8 @@ function needing<const Names extends readonly string[]>(
 export const clusterNeeds: Needs<Exclude<keyof Scenario["cluster"], "system" | "workload">> = {
   ...needing([], ["kind", "settings", "nodes"]),
   ...needing(["membership"], ["preset", "gossip", "membership"]),
-  ...needing(
-    ["ring"],
-    ["n", "r", "w", "virtualNodes", "requestTimeout", "capacity", "traceClients", "replication"],
-  ),
+  ...needing(["ring"], ["n", "r", "w", "virtualNodes", "requestTimeout", "traceClients", "replication"]),
+  capacity: ["overload"],
   modules: ["raft"],
   ...needing(["storage"], ["clocks", "storage"]),
 };
@@ -44,7 +42,8 @@ export const actionNeeds: Needs<ActionName> = {
   ...needing(["keys"], ["pace", "hold", "deliver-all", "pass-time"]),
   ...needing(["choices"], ["deliver", "drop", "duplicate", "release"]),
   ...needing(["algorithm"], ["act", "crash", "betray", "fire"]),
-  ...needing(["ring"], ["compare", "settings", "capacity"]),
+  ...needing(["ring"], ["compare", "settings"]),
+  capacity: ["overload"],
   ...needing(["broadcast"], ["local", "tell", "broadcast", "mint"]),
   ...needing(
     ["raft"],
@@ -101,7 +100,8 @@ export const loadNeeds: Needs<keyof Load> = {
   replay: ["foreign"],
   ...needing([], ["clients", "rate", "minOperations", "workload", "keys", "prefixes", "mix", "stick"]),
   ...needing(["dots"], ["contexts", "retries"]),
-  ...needing(["ring"], ["client", "n", "r", "w", "sloppy", "consistency"]),
+  ...needing(["ring"], ["n", "r", "w", "sloppy", "consistency"]),
+  client: ["overload"],
 };
 
 export const mixNeeds: Needs<keyof Load["mix"]> = {

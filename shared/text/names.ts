@@ -11,6 +11,7 @@ const synonyms: Readonly<Record<string, string>> = {
   conflictresolution: "conflicts",
   clockstore: "clocks",
   clocks: "clockstore",
+  retry: "retries",
 };
 
 /** A field of a file is compared with every alternative of its schema, so the same names come again and again. */
