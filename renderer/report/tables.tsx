@@ -1,7 +1,7 @@
 /** The tables of a report: its evidence, its latencies and its errors. */
 import type { ReactNode } from "react";
 import { describeError } from "../../shared/checks/evidence/error-counts.ts";
-import { labelled, msText } from "../../shared/report/timing.ts";
+import { labelled, msText, requestRows, shownLatencies } from "../../shared/report/timing.ts";
 import type { FaultTable, Report, Timing } from "../../shared/report/types.ts";
 import { capitalised, counted } from "../../shared/text/phrases.ts";
 import styles from "./report.module.css";
@@ -17,11 +17,16 @@ export function Section({ title, children }: { readonly title: string; readonly 
 }
 
 export function EvidenceSection({
-  report: { evidence, faults, warnings, figures },
+  report: { evidence, timing, faults, warnings, figures },
 }: {
   readonly report: Report;
 }) {
-  const rows = [...evidence.flat(), ...labelled("effects", faults), ...labelled("warnings", warnings)];
+  const rows = [
+    ...requestRows(timing),
+    ...evidence.flat(),
+    ...labelled("effects", faults),
+    ...labelled("warnings", warnings),
+  ];
   if (rows.length + figures.length === 0) return null;
   return (
     <Section title="Evidence">
@@ -75,22 +80,27 @@ function Table(props: {
 
 const outcomeWords = { fail: "did not happen", unknown: "may have happened" };
 
-export function TimingTables({ timing: { latencies, errors } }: { readonly timing: Timing }) {
+export function TimingTables({ timing }: { readonly timing: Timing }) {
+  const hasAttempts = timing.requests !== undefined;
   return (
     <div className={styles["tables"]}>
       <Table
-        caption="Latency of successful operations"
+        caption={
+          hasAttempts
+            ? "Latency of successful requests, including retries"
+            : "Latency of successful operations"
+        }
         head={["Operation", "Count", "Median", "95 %", "99 %", "Slowest"]}
-        rows={latencies.map(({ f, count, median, p95, p99, max }) => [
+        rows={shownLatencies(timing).map(({ f, count, median, p95, p99, max }) => [
           f,
           String(count),
           ...[median, p95, p99, max].map(msText),
         ])}
       />
       <Table
-        caption="Errors"
+        caption={hasAttempts ? "Errors of attempts" : "Errors"}
         head={["Operation", "Count", "Error", "Outcome"]}
-        rows={errors.map((each) => [
+        rows={timing.errors.map((each) => [
           each.f,
           String(each.count),
           describeError(each),

@@ -13,6 +13,7 @@ import { bandOf, courseOfEvents, courseOfHistory } from "./course.ts";
 import { byUrgency, type ExplainedRun, isFailure } from "./explained.ts";
 import { describeExpected } from "./expected.ts";
 import { requestsOfRun } from "./requests.ts";
+import { retriedTiming } from "./retried.ts";
 import { timingOf } from "./timing.ts";
 import type { Course, FaultTable, Finding, Report, ReportPage } from "./types.ts";
 import { conditionRemarks, conditionsOf, describeConditions } from "../trace/conditions.ts";
@@ -63,8 +64,9 @@ interface Judged extends ExplainedRun {
 
 export function runReport(title: string, verdict: RunVerdict, run: Judged, told: CommandFacts): Report {
   const conditions = conditionsOf(run.record.events);
+  const timing = { ...timingOf(run.history), ...retriedTiming(run.record) };
   const tables = verdict.results.flatMap(({ evidence }) =>
-    evidence === undefined ? [] : [evidenceRows(evidence)],
+    evidence === undefined ? [] : [evidenceRows(evidence, timing.requests ? "attempts" : "operations")],
   );
   return {
     title,
@@ -73,7 +75,7 @@ export function runReport(title: string, verdict: RunVerdict, run: Judged, told:
     reasons: reasonsOf(verdict, run.record),
     findings: findingsOf(verdict, run),
     evidence: [...new Map(tables.map((rows) => [rows.join(), rows])).values()],
-    timing: timingOf(run.history),
+    timing,
     conditions: describeConditions(conditions),
     conditionRemarks: conditionRemarks(conditions),
     figures: told.figures ?? [],
@@ -112,7 +114,7 @@ export function runPage(report: Report, { record, history, events, isVirtual }: 
     ...report,
     course,
     impacts: [],
-    ...(history.length > 0 && events.length > 0 && outlined(events, first, timed, course)),
+    ...(history.length > 0 && events.length > 0 && outlined(events, first, timed, course, report)),
   };
 }
 
@@ -122,12 +124,17 @@ function outlined(
   first: number,
   history: History,
   course: Course,
+  { timing }: Report,
 ): Pick<ReportPage, "impacts" | "requests"> {
   const fold = new OutlineFold(events[0]!);
   fold.take(events);
   const requests = requestsOfRun(fold, first, history, events);
+  const retries = (timing.requests ?? []).reduce(
+    (sum, { attempts, ok, failed, unknown }) => sum + attempts - ok - failed - unknown,
+    0,
+  );
   // A recording may lack operations, and a page has no room for very many.
-  const isWhole = course.leftOut === 0 && requests.all.length >= course.bars.length;
+  const isWhole = course.leftOut === 0 && requests.all.length >= course.bars.length - retries;
   return { impacts: faultTables(fold, first), ...(isWhole && { requests }) };
 }
 

@@ -39,11 +39,26 @@ export interface Latency {
   readonly max: number;
 }
 
+/** The requests of one function, however many attempts each took. */
+export interface RequestCount {
+  readonly f: string;
+  readonly ok: number;
+  readonly failed: number;
+  readonly unknown: number;
+  readonly attempts: number;
+  /** From the first attempt to the response. Absent if none has succeeded. */
+  readonly latency?: Latency;
+}
+
 export interface Timing {
   /** Empty when the history has no times. */
   readonly latencies: readonly Latency[];
   /** The most frequent first. */
   readonly errors: readonly ErrorCount[];
+  /** Only of a run with a configured client. `latencies` and `errors` are then those of single attempts. */
+  readonly requests?: readonly RequestCount[];
+  /** With `requests`: whether the cluster recovered from the last fault, if the requests tell. */
+  readonly recovery?: string;
 }
 
 export interface Again {

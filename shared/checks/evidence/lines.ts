@@ -5,7 +5,8 @@ import type { Evidence, Tally } from "../types.ts";
 
 const namedMax = 6;
 
-function results({ ok, failed, unknown }: Tally): string {
+/** "5 ok, 1 failed". */
+export function describeTally({ ok, failed, unknown }: Omit<Tally, "name">): string {
   if (ok + failed + unknown === 0) return "none";
   return [`${ok} ok`, failed > 0 ? `${failed} failed` : [], unknown > 0 ? `${unknown} unknown` : []]
     .flat()
@@ -13,7 +14,7 @@ function results({ ok, failed, unknown }: Tally): string {
 }
 
 const each = (tallies: readonly Tally[]): string =>
-  tallies.map((tally) => `${tally.name}: ${results(tally)}`).join("; ");
+  tallies.map((tally) => `${tally.name}: ${describeTally(tally)}`).join("; ");
 
 /** Of many nodes, those with the fewest successes are named. */
 function ofNodes(nodes: readonly Tally[]): string {
@@ -32,17 +33,20 @@ function ofFaults(faults: Evidence["faults"]): string {
   return `${count("tested")} of ${count("times")} tested something${named}`;
 }
 
-/** A label and a text for each line. */
-export function evidenceRows(evidence: Evidence): (readonly [label: string, text: string])[] {
+/** A label and a text for each line. `counted`: what the operations of the history are. */
+export function evidenceRows(
+  evidence: Evidence,
+  counted: "operations" | "attempts" = "operations",
+): (readonly [label: string, text: string])[] {
   const { operations, nodes, phases, faults, readFinally, finalReads, leftOut } = evidence;
   const readers =
     readFinally.length > namedMax ? `${readFinally.length} readers` : listed(readFinally.toSorted());
   const finals = [
     readFinally.length === 0 ? [] : `completed by ${readers}`,
-    finalReads ? results(finalReads) : [],
+    finalReads ? describeTally(finalReads) : [],
   ];
   const rows = [
-    ["operations", each(operations)],
+    [counted, each(operations)],
     ["by node", ofNodes(nodes)],
     ["by phase", each(phases)],
     ["faults", faults.length === 0 ? "" : ofFaults(faults)],

@@ -6,6 +6,7 @@ import { timeOrder } from "../../trace/event-log.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import { formatDuration } from "../../text/settings/phrases.ts";
 import type { CallRecord, ClientCall, ExpectationResult } from "../run.types.ts";
+import { requestsIn } from "../workload/requests.ts";
 import { operationsFound, describeOperations } from "./describe-operations.ts";
 import { rangeOf, rangeOfShare, verdictOn } from "./ranges.ts";
 import { isFailedByStandstill, standstillsDuring } from "./standstills.ts";
@@ -46,21 +47,11 @@ type Wanted = Parameters<Judge<"operations">>[0];
 const functionOf = ({ call }: CallRecord, { f }: Wanted, dialect: Judging): string =>
   f === "call" ? nameOfRequest(call, dialect) : nameOfCall(call, dialect);
 
-/** A request of the retrying client counts once, as its last attempt. It is unknown if any attempt may have taken effect. */
-function asRequests(calls: readonly CallRecord[]): CallRecord[] {
-  const requestOf = ({ call }: CallRecord) =>
-    (call.request.kind === "data" && call.request.attempt?.of) || call.id;
-  return Array.from(Map.groupBy(calls, requestOf).values(), (attempts) => {
-    const last = attempts.at(-1)!;
-    const isUnknown = last.outcome === "fail" && attempts.some(({ outcome }) => outcome === "unknown");
-    return isUnknown ? { ...last, outcome: "unknown" } : last;
-  });
-}
-
-/** The calls that the expectation is about, whatever their answers. */
+/** The calls that the expectation is about, whatever their answers. A request with retries counts as its last attempt. */
 function askedBy(value: Wanted, { record, dialect }: Subject): CallRecord[] {
   const { f, key, node, client, as, share } = value;
-  return asRequests(record.calls).filter(
+  const requests = requestsIn(record.calls).map(({ last }) => last);
+  return requests.filter(
     (call) =>
       (f === undefined || functionOf(call, value, dialect) === f) &&
       (key === undefined || (dialect.operationOf?.(call.call).key ?? keyOf(call)) === key) &&

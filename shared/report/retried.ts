@@ -1,0 +1,42 @@
+/** The requests of a run with a configured client. Its history has an operation for each attempt, so it cannot tell them. */
+import type { Outcome } from "../checks/types.ts";
+import type { RecordedEvent } from "../events/event.ts";
+import type { RunRecord } from "../scenario/run.types.ts";
+import { isAttempt, type Request, requestsIn } from "../scenario/workload/requests.ts";
+import { describeRecovery } from "../trace/impact/recovery.ts";
+import { runFigures } from "../trace/outline/run-figures.ts";
+import { latencyOf } from "./timing.ts";
+import type { RequestCount, Timing } from "./types.ts";
+
+function countOf(f: string, requests: readonly Request[]): RequestCount {
+  const ending = (outcome: Outcome): Request[] => requests.filter(({ last }) => last.outcome === outcome);
+  const times = ending("ok").map(({ last, attempts }) => last.returnedAt! - attempts[0]!.invokedAt);
+  return {
+    f,
+    ok: times.length,
+    failed: ending("fail").length,
+    unknown: ending("unknown").length,
+    attempts: requests.reduce((sum, { attempts }) => sum + attempts.length, 0),
+    ...(times.length > 0 && { latency: latencyOf(f, times) }),
+  };
+}
+
+/** Of the fault that began last. */
+function recoveryIn(events: readonly RecordedEvent[]): string | undefined {
+  const faults = events.length === 0 ? [] : runFigures(events).intervals;
+  const last = faults.at(-1);
+  if (last?.recovery === undefined) return undefined;
+  const sentence = describeRecovery(last.recovery, last.alongside.length > 0);
+  return faults.length > 1 ? `Last fault: ${last.title}. ${sentence}` : sentence;
+}
+
+/** Empty without a configured client. */
+export function retriedTiming({ calls, events }: RunRecord): Pick<Timing, "requests" | "recovery"> {
+  if (!calls.some(isAttempt)) return {};
+  const byFunction = Map.groupBy(requestsIn(calls), ({ last: { call } }) =>
+    call.request.kind === "data" ? call.request.op : null,
+  );
+  const requests = [...byFunction].flatMap(([f, some]) => (f === null ? [] : countOf(f, some)));
+  const recovery = recoveryIn(events);
+  return { requests, ...(recovery !== undefined && { recovery }) };
+}
