@@ -164,7 +164,7 @@ export class SimulatedHost {
   /** Like `request`, for one that counts against the node's capacity. */
   clientRequest<Answer extends Outcome>(request: Tagged, caller: Caller<Answer>): void {
     const queue = this.#queue;
-    if (queue?.isLimited !== true) return this.request(request, caller);
+    if (queue === undefined) return this.request(request, caller);
     const id = this.#open(caller);
     const admit = (queuedMs: number) => {
       const admitted = queuedMs > 0 && request.kind === "data" ? { ...request, queuedMs } : request;
