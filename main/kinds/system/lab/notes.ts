@@ -5,8 +5,8 @@
 import { createContext, Script } from "node:vm";
 
 const limitMs = 200;
-/** On a busy machine, a quick expression may exceed the limit once. */
-const excessesMax = 3;
+/** The CPU time of all interrupted searches. On a busy machine, a quick search may reach the limit while it waits. */
+const wastedMsMax = 500;
 const noteCharsMax = 120;
 
 const search = new Script("found = lines.map((line) => pattern.exec(line))");
@@ -14,7 +14,7 @@ const search = new Script("found = lines.map((line) => pattern.exec(line))");
 export class Notes {
   readonly #context: { pattern: RegExp; lines: readonly string[]; found: (RegExpExecArray | null)[] };
   readonly #onGivenUp: () => void;
-  #excesses = 0;
+  #wastedMs = 0;
 
   constructor(pattern: string, onGivenUp: () => void) {
     this.#context = { pattern: new RegExp(pattern, "u"), lines: [], found: [] };
@@ -24,13 +24,16 @@ export class Notes {
 
   /** For each line: the text that the expression matches, or undefined. */
   of(lines: readonly string[]): (string | undefined)[] {
-    if (this.#excesses === excessesMax) return [];
+    if (this.#wastedMs >= wastedMsMax) return [];
     this.#context.lines = lines;
+    const before = process.cpuUsage();
     try {
       search.runInContext(this.#context, { timeout: limitMs });
     } catch {
-      this.#excesses += 1;
-      if (this.#excesses === excessesMax) this.#onGivenUp();
+      const { user, system } = process.cpuUsage(before);
+      // Each attempt counts a little, so that the attempts end.
+      this.#wastedMs += Math.max(10, (user + system) / 1_000);
+      if (this.#wastedMs >= wastedMsMax) this.#onGivenUp();
       return this.of(lines);
     }
     return this.#context.found.map((match) => match?.[0].trim().slice(0, noteCharsMax) || undefined);
