@@ -1,5 +1,5 @@
 /** The requests of a run with a configured client. Its history has an operation for each attempt, so it cannot tell them. */
-import type { Outcome } from "../checks/types.ts";
+import type { History, Outcome } from "../checks/types.ts";
 import type { RecordedEvent } from "../events/event.ts";
 import type { RunRecord } from "../scenario/run.types.ts";
 import { isAttempt, type Request, requestsIn } from "../scenario/workload/requests.ts";
@@ -30,13 +30,21 @@ function recoveryIn(events: readonly RecordedEvent[]): string | undefined {
   return faults.length > 1 ? `Last fault: ${last.title}. ${sentence}` : sentence;
 }
 
-/** Empty without a configured client. */
-export function retriedTiming({ calls, events }: RunRecord): Pick<Timing, "requests" | "recovery"> {
+/** Empty without a configured client. The names and outcomes are those of `history`, where a cas that does not match is ok. */
+export function retriedTiming(
+  { calls, events }: RunRecord,
+  history: History,
+): Pick<Timing, "requests" | "recovery"> {
   if (!calls.some(isAttempt)) return {};
-  const byFunction = Map.groupBy(requestsIn(calls), ({ last: { call } }) =>
-    call.request.kind === "data" ? call.request.op : null,
-  );
-  const requests = [...byFunction].flatMap(([f, some]) => (f === null ? [] : countOf(f, some)));
+  const operations = new Map(history.map((operation) => [operation.invoked, operation]));
+  const known = calls.flatMap((call) => {
+    const operation = operations.get(call.invoked);
+    return operation === undefined ? [] : { ...call, outcome: operation.outcome };
+  });
+  const byFunction = Map.groupBy(requestsIn(known), ({ last }) => operations.get(last.invoked)!.f);
   const recovery = recoveryIn(events);
-  return { requests, ...(recovery !== undefined && { recovery }) };
+  return {
+    requests: Array.from(byFunction, ([f, some]) => countOf(f, some)),
+    ...(recovery !== undefined && { recovery }),
+  };
 }

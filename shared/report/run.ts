@@ -64,7 +64,7 @@ interface Judged extends ExplainedRun {
 
 export function runReport(title: string, verdict: RunVerdict, run: Judged, told: CommandFacts): Report {
   const conditions = conditionsOf(run.record.events);
-  const timing = { ...timingOf(run.history), ...retriedTiming(run.record) };
+  const timing = { ...timingOf(run.history), ...retriedTiming(run.record, run.history) };
   const tables = verdict.results.flatMap(({ evidence }) =>
     evidence === undefined ? [] : [evidenceRows(evidence, timing.requests ? "attempts" : "operations")],
   );

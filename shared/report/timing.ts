@@ -45,10 +45,8 @@ export const labelled = (label: string, texts: readonly string[]): Row[] =>
   texts.map((text, index) => [index === 0 ? label : "", text]);
 
 /** As the clients saw them: the latency of a request covers all its attempts. */
-export const shownLatencies = ({ latencies, requests = [] }: Timing): Latency[] => [
-  ...requests.flatMap(({ latency }) => latency ?? []),
-  ...latencies.filter(({ f }) => !requests.some((each) => each.f === f)),
-];
+export const shownLatencies = ({ latencies, requests }: Timing): readonly Latency[] =>
+  requests?.flatMap(({ latency }) => latency ?? []) ?? latencies;
 
 /** Empty without a configured client. */
 export function requestRows({ requests = [], recovery }: Timing): Row[] {

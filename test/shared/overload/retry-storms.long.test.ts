@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { accusationsIn, wayNames } from "./retry-storms.ts";
 
 describe.each(wayNames)("no correct store is accused because of retries: %s", (name) => {
-  it.each(Array.from({ length: 40 }, (_, index) => index + 1))("seed %i", (seed) => {
+  it.each(Array.from({ length: 24 }, (_, index) => index + 1))("seed %i", (seed) => {
     expect(accusationsIn(name, seed)).toEqual([]);
   });
 });

@@ -114,9 +114,10 @@ it.each([
   expect(play({ retries: 3 }, { ends: [{ code, definite: true }, null] }).sent).toHaveLength(attempts);
 });
 
+const keyOf = (retries: number, request: Partial<ClientRequest>) =>
+  idempotencyKeyOf({ ...clientDefaults, retries }, { ...put, ...request });
+
 it("gives an idempotency key to each write that may be retried", () => {
-  const keyOf = (retries: number, request: Partial<ClientRequest>) =>
-    idempotencyKeyOf({ ...clientDefaults, retries }, { ...put, ...request });
   expect([keyOf(1, {}), keyOf(1, { id: "8", op: "delete" })]).toEqual(["request-7", "request-8"]);
   expect([keyOf(0, {}), keyOf(1, { op: "get" })]).toEqual([undefined, undefined]);
 });

@@ -97,6 +97,11 @@ expect: [{ check: { model: kv } }]
   });
 });
 
+const requestsOf = ({ events }: RunRecord) =>
+  events.filter((event) => isLab(event, "client-request")).map((event) => detailOf(event, "client-request"));
+
+const fails = (candidate: Scenario) => run(candidate).verdict.results[0]!.verdict === "violated";
+
 describe("a load with retries", () => {
   const yaml = `
 cluster: { nodes: [A, B, C], capacity: { rate: 100, queue: 50 } }
@@ -107,10 +112,6 @@ steps:
   - { at: 5s, do: { capacity: off } }
 expect: [{ operations: { outcome: unknown, count: 0 } }, { explained-reads: true }]
 `;
-  const requestsOf = ({ events }: RunRecord) =>
-    events
-      .filter((event) => isLab(event, "client-request"))
-      .map((event) => detailOf(event, "client-request"));
 
   it("sends all attempts of a write, and no other write, with one idempotency key", () => {
     const writes = play(yaml).record.calls.flatMap(({ call: { request } }) =>
@@ -143,6 +144,18 @@ expect: [{ operations: { outcome: unknown, count: 0 } }, { explained-reads: true
     expect(runPage(report, judged).requests!.all).toHaveLength(requestsOf(record).length);
   });
 
+  it("counts a cas as the history does", () => {
+    const { record, verdict } = play(`
+cluster: { nodes: [A, B, C], replication: { consistency: strong } }
+load: { rate: 100, for: 500ms, keys: 1, mix: { put: 0, get: 0, cas: 1 }, client: {} }
+`);
+    const judged = { record, history: runHistory(record), ...explainRun(record, verdict) };
+    const { timing } = runReport("test", verdict, judged, { again: { command: "" } });
+    const count = judged.history.filter(({ f }) => f === "cas").length;
+    expect(endsOf(record)).toContain("compare_failed");
+    expect(timing.requests).toContainEqual(expect.objectContaining({ f: "cas", ok: count, attempts: count }));
+  });
+
   it("is the same run when it is written as a file, or as a plan", () => {
     const scenario = parse(yaml);
     const [again, planned] = [scenario, expand(scenario, 1)].map((each) =>
@@ -154,7 +167,6 @@ expect: [{ operations: { outcome: unknown, count: 0 } }, { explained-reads: true
 
   it("keeps its client and its capacity when it is minimised", () => {
     const scenario = parse(yaml.replace("for: 4s", "for: 1500ms"));
-    const fails = (candidate: Scenario) => run(candidate).verdict.results[0]!.verdict === "violated";
     const small = minimise({ scenario, seed: 1, fails, budget: 8 });
     const kept = parseScenario(scenarioToYaml(small.scenario), "small.yaml");
     expect(small.after.operations).toBeLessThan(small.before.operations);

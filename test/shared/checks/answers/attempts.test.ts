@@ -89,8 +89,9 @@ describe("a write repeated under its token", () => {
   });
 });
 
+const marked = (text: string) => lines(text).replaceAll('"token":"t"', '"token":"t","may-repeat?":true');
+
 describe("a write whose attempts may each take effect", () => {
-  const marked = (text: string) => lines(text).replaceAll('"token":"t"', '"token":"t","may-repeat?":true');
   const retried = "A put red t; A info; A put red t; A ok";
   const blue = "B put blue; B ok; B get; B ok blue";
 

@@ -46,12 +46,13 @@ const delays = {
   },
 };
 
+const at = (where: string, write: string, more = "") =>
+  write === "delete"
+    ? `{ delete: { node: ${where}, key: k21${more} } }`
+    : `{ put: { node: ${where}, key: k21, value: '${write}'${more} } }`;
+
 function playLate(delay: keyof typeof delays, cluster: string, first: string, later: string) {
   const { node, timeout, faults, laterAt } = delays[delay];
-  const at = (where: string, write: string, more = "") =>
-    write === "delete"
-      ? `{ delete: { node: ${where}, key: k21${more} } }`
-      : `{ put: { node: ${where}, key: k21, value: '${write}'${more} } }`;
   const text = `
 name: An abandoned attempt is served late
 cluster: { nodes: [A, B, C, D], n: 3, ${cluster} }
