@@ -3,6 +3,7 @@ import { LabError } from "../../../shared/contract/errors.ts";
 import { usualSeed } from "../../../shared/contract/runs.ts";
 import { lengthMsOf } from "../../../shared/kinds/experiments.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
+import { isProcessStart } from "../../../shared/trace/faults/processes.ts";
 import { OutlineFold } from "../../../shared/trace/outline/fold.ts";
 import { figuresOfFold, type RunFigures } from "../../../shared/trace/outline/run-figures.ts";
 import { type RealRunOptions, runScenario } from "../../scenario/real-run.ts";
@@ -30,7 +31,7 @@ export async function measureOnProcesses(
         admitTo: () => undefined,
         onRecorded(_session, events) {
           (fold ??= new OutlineFold(events[0]!)).take(events);
-          if (events.some(({ name }) => name === "node-started")) beganAt ??= performance.now();
+          if (events.some(isProcessStart)) beganAt ??= performance.now();
         },
       },
     });
