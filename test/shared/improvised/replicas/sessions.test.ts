@@ -23,11 +23,11 @@ it.each(Array.from({ length: sweep(10, 1) }, (_, index) => index + 1))(
 );
 
 it("a node stays off the ring when another one gives up evicting it", async () => {
-  expect((await playSimulated(712, /^hand\.|^node\.clock/)).findings).toEqual([]);
+  expect((await playSimulated(712, /^hand\.|^node\.clock|^capacity\./)).findings).toEqual([]);
 });
 
 it("a recording without its handovers is found false", async () => {
-  const { lab } = await playSimulated(4, /^hand\.|^node\.clock/);
+  const { lab } = await playSimulated(4, /^hand\.|^node\.clock|^capacity\./);
   const eventLog = EventLog.of(lab.recorded().filter(({ name }) => name !== "handover"));
   const views = falsehoods(eventLog, await truthsIn(lab)).map((text) => text.split(":")[0]);
   expect(views).toEqual(expect.arrayContaining(["Merkle diff", "timeline", "cluster", "inspector"]));

@@ -174,6 +174,17 @@ export const steps = {
       }
     },
   ],
+  "capacity.set": [
+    0.5,
+    async (turn) => {
+      await turn.call("capacity.set", { capacity: { rate: 2, queue: turn.draw.one([0, 10]) } });
+      try {
+        await Promise.all([put(turn), put(turn)]);
+      } finally {
+        await turn.call("capacity.set", { capacity: null });
+      }
+    },
+  ],
   "pace.set": [1, ({ call, draw }) => call("pace.set", { pace: draw.one(["slow", "real"]) })],
   "raft.transfer": [0.5, ({ call, node }) => call("raft.transfer", { node })],
   "raft.campaign": [0.5, ({ call, node }) => call("raft.campaign", { node })],
