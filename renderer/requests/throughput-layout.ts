@@ -103,7 +103,7 @@ function plotOf({ title, series, isRate, showsCapacity }: Measure, sums: Through
   const highest = columns.map((each) =>
     Math.max(stackOf(each, series.length), showsCapacity ? 1.3 * (each.capacity ?? 0) : 0),
   );
-  const y = scaleLinear([0, Math.max(1, ...highest)], [bottom, top + em * 1.6]);
+  const y = scaleLinear([0, Math.max(1, ...highest)], [bottom, top + em * 2.3]);
   const bars = series.map(({ name, tone }, place) => {
     const paths = columns.map((column, index) => {
       const [low, high] = [y(stackOf(column, place)), y(stackOf(column, place + 1))];
@@ -120,7 +120,7 @@ function plotOf({ title, series, isRate, showsCapacity }: Measure, sums: Through
     .filter((value) => isRate || Number.isInteger(value));
   return {
     title,
-    titleY: top + em * 1.15,
+    titleY: top + em * 1.75,
     bars,
     ticks: values.map((value) => ({ px: y(value), text: describeNumber(value) })),
     capacity: showsCapacity ? capacityLine(sums, y, frame) : null,
@@ -145,7 +145,7 @@ export function layOutThroughput(
   );
   const hasCapacity = sums.columns.some(({ capacity }) => capacity !== null);
   const measures = [ofRequests, ofAttempts, ...(hasCapacity ? [ofQueues] : [])];
-  const pitch = Math.max(em * 4, (room.height - top - em * 1.5) / measures.length);
+  const pitch = Math.max(em * 4.5, (room.height - top - em * 1.5) / measures.length);
   const bottom = top + pitch * measures.length;
   const edgeOf = (column: number): number => Math.round(x(origin + column * sums.columnMs));
   return {

@@ -115,20 +115,21 @@ export const describeRecoveryMs = (ms: number): string =>
   );
 
 /** `hasOverlap`: the time counts from the end of another fault, or of this one if that is later. */
-export function describeRecovery({ isRecovered, ms, isolated }: Recovery, hasOverlap: boolean): string {
+export function describeRecovery(
+  { isRecovered, ms, isolated, overload = 0 }: Recovery,
+  hasOverlap: boolean,
+): string {
   const end = hasOverlap ? "the last overlapping fault ended" : "the fault ended";
   const time = describeRecoveryMs(ms);
-  if (!isRecovered) return `The cluster had not recovered ${time} after ${end}.`;
+  const load = overload > 1.05 ? ` Attempts were at ${overload.toFixed(1)} times its capacity.` : "";
+  if (!isRecovered) return `The cluster had not recovered ${time} after ${end}.${load}`;
   const failed = isolated === 0 ? "no request failed" : "only isolated requests failed";
   if (ms === 0) return `Recovery was immediate: ${failed} after ${end}.`;
   return `Recovery took ${time}${hasOverlap ? ` after ${end}` : ""}. From then on, ${failed}.`;
 }
 
-/** Null unless retries or a capacity say why the cluster has not recovered. */
-export function describeOverload({ retryShare, overload }: Recovery): string | null {
-  const retries = retryShare === undefined ? undefined : `${Math.round(100 * retryShare)} %`;
-  if (overload === undefined)
-    return retries === undefined ? null : `Since then, ${retries} of the attempts were retries.`;
-  const load = `Since then, clients made ${overload.toFixed(1)} times as many attempts as the nodes could admit.`;
-  return retries === undefined ? load : `${load} ${retries} of them were retries.`;
-}
+/** For a cluster that has not recovered. Null without retries. */
+export const describeRetryShare = ({ retryShare }: Recovery): string | null =>
+  retryShare === undefined
+    ? null
+    : `In that time, ${Math.round(100 * retryShare)} % of the attempts were retries.`;

@@ -7,7 +7,7 @@ import { duration } from "../../text/time.ts";
 import { nodesLabel } from "../faults/labels.ts";
 import type { Figures, RequestCount } from "./figures.ts";
 import type { FaultImpact } from "./phases.ts";
-import { describeOverload, describeRecovery } from "./recovery.ts";
+import { describeRecovery, describeRetryShare } from "./recovery.ts";
 import { countAt, groupLabel, groupsOf, type NodeGroup } from "./groups.ts";
 
 /** Of fewer requests, a share is given as two counts. */
@@ -74,8 +74,11 @@ function rowsOf(
   });
   const badRow = (label: string, count: (each: Figures) => number) =>
     row(label, (each) => withCommas(count(each)), count);
-  const groups = columns.some(({ failed }) => failed > 0) ? groupsOf(columns, sides, unavailable) : [];
-  const inDoubt = groups.filter((group) => columns.some((each) => countAt(each, group).unknown > 0));
+  const isRetried = columns.some(hasRetries);
+  const found = columns.some(({ failed }) => failed > 0) ? groupsOf(columns, sides, unavailable) : [];
+  // A retried request has met several nodes, so the finer groups say little about it.
+  const groups = found.filter(({ remark }) => !isRetried || remark !== "while running");
+  const inDoubt = found.filter((group) => columns.some((each) => countAt(each, group).unknown > 0));
   const partRow = (group: NodeGroup, text: (count: RequestCount) => string, isBad: boolean): TableRow => ({
     ...row(
       `at ${groupLabel(group)}`,
@@ -92,7 +95,7 @@ function rowsOf(
       ? [row("attempts per request", describeAttempts)]
       : []),
     ...(inDoubt.length > 0 ? [row("outcome unknown", describeUnknown)] : []),
-    ...inDoubt.map((group) => partRow(group, describeUnknown, false)),
+    ...(isRetried ? [] : inDoubt.map((group) => partRow(group, describeUnknown, false))),
     ...(["reads", "writes"] as const)
       .filter((kind) => columns.some((each) => each[kind] !== null))
       .flatMap((kind) => [
@@ -176,7 +179,7 @@ function notesOf({ alongside, after, endedAt, unavailable, recovery }: FaultImpa
     // The headline says that a cluster has not recovered.
     const note = recovery.isRecovered
       ? describeRecovery(recovery, overlap.length > 0)
-      : describeOverload(recovery);
+      : describeRetryShare(recovery);
     return [...(note === null ? [] : [note]), ...overlap];
   }
   if (overlap.length > 0) return overlap;

@@ -1,5 +1,4 @@
 /** A conflict in the export dialog, a restart with its recovery, and a retry storm, as the guides make them. */
-import { openSettings, simulateSettings } from "../../renderer/compare/first-experiment.ts";
 import { causeRetryStorm } from "../../renderer/requests/retry-storm.ts";
 import { enlarge, outlineRow } from "../../renderer/shell/ways.ts";
 import { cutOffTwo, write } from "../../renderer/timeline/story/by-hand.ts";
@@ -25,7 +24,7 @@ export const exportDialog: Scene = {
 };
 
 export const retryStorm: Scene = {
-  pictures: ["retry-storm", "retry-storm-settings"],
+  pictures: ["retry-storm"],
   flags: [],
   size: [1366, 768],
   async play({ page, take }) {
@@ -33,9 +32,6 @@ export const retryStorm: Scene = {
     await causeRetryStorm(page, (phase) => page.waitForTimeout(1_000 * seconds[phase]));
     await enlarge(page, "chart");
     await take("retry-storm");
-    await openSettings(page);
-    await simulateSettings(page);
-    await take("retry-storm-settings");
   },
 };
 

@@ -342,6 +342,35 @@ describe("an experiment", () => {
     expect((await played(saved!, "real")).verdict?.verdict).toBe("holds");
   });
 
+  it("has the measured session beside the simulated columns, and runs a column on real processes", async () => {
+    const real = async () => (await lab.state()).studio.experiment?.real;
+    await lab.call("data.put", { node: "node-1", key: "measured", value: "v" });
+    const from = { session: (await lab.state()).session.id };
+    const { measured } = await eventually(() =>
+      lab.call("experiment.start", { from, settings: ["client=driver"] }),
+    );
+    expect(measured!.whole.writes!.medianMs).toBeGreaterThan(0);
+
+    const { columns } = await lab.call("experiment.start", {
+      from: { scenario: "played" },
+      settings: ["client=driver"],
+    });
+    await eventually(async () => expect(await status()).toBe("over"));
+    await lab.call("experiment.run", { column: 0 });
+    await expect(lab.call("experiment.run", { column: 1 })).rejects.toThrow("still running");
+    await lab.call("experiment.cancel", {});
+    expect(await real()).toMatchObject({ column: 0, status: "cancelled" });
+    await expect(lab.call("experiment.run", { column: columns.length })).rejects.toThrow("column");
+
+    await lab.call("experiment.run", { column: 1 });
+    await eventually(async () =>
+      expect(await real()).toEqual({ column: 1, status: "over", share: 1, error: null }),
+    );
+    const result = await lab.call("experiment.result", {});
+    expect(result.measured).toBeUndefined();
+    expect(result.columns.map((column) => column.real?.whole.requests)).toEqual([undefined, 1]);
+  });
+
   it("can be cancelled while it is planned, and while it runs", async () => {
     const scenario = (await open("long.yaml", `${files.endless}load: { for: 1s }`))!;
     const begin = () => lab.call("experiment.start", { from: { scenario }, settings: ["r=1"] });

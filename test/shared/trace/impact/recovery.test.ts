@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import {
-  describeOverload,
   describeRecovery,
+  describeRetryShare,
   failureCourseOf,
   recoveryOf,
 } from "../../../../shared/trace/impact/recovery.ts";
@@ -43,7 +43,8 @@ it.each([
 
 it("compares the attempts with the capacity", () => {
   const recovery = recoveryOf({ ...facts, after: figures(bad(100), 400), capacityDuring: () => 16 })!;
-  expect(describeOverload(recovery)).toBe(
-    "Since then, clients made 2.5 times as many attempts as the nodes could admit. 75 % of them were retries.",
+  expect(describeRecovery(recovery, false)).toBe(
+    "The cluster had not recovered 10 s after the fault ended. Attempts were at 2.5 times its capacity.",
   );
+  expect(describeRetryShare(recovery)).toBe("In that time, 75 % of the attempts were retries.");
 });

@@ -42,6 +42,57 @@ const script = `steps:
 
 const figures = (scenario: Scenario, seed: number) => Promise.resolve(finish(seedFigures(scenario, seed)));
 
+describe("the client and the capacity", () => {
+  const storm = planOf(
+    "load: { for: 1s, client: { timeout: 1s, retries: 3 } }",
+    "nodes: 3, capacity: { rate: 20 }",
+  );
+  const columnOf = (planned: Planned, setting: string) => columnsOf(planned, [setting])[1]!;
+
+  it("are offered first where there can be a retry storm", () => {
+    const labels = offerOf(storm).offered.map(({ label }) => label);
+    expect(labels.slice(0, 3)).toEqual(["no retries", "backoff from 200 ms", "queue of 10"]);
+    expect(offerOf(planOf(light)).offered.at(-1)!.label).toBe("typical driver");
+  });
+
+  it("keep the fields that a setting does not name, also in a saved column", () => {
+    const column = columnOf(storm, "client.backoff=1s,capacity.queue=5");
+    const { planned, cluster } = parseScenario(columnFile(column, []).text, "saved.yaml");
+    expect(planned!.client).toEqual({ timeout: 1_000, retries: 3, backoff: 1_000, retryOn: "other-node" });
+    expect(cluster.capacity).toEqual({ rate: 20, queue: 5 });
+    expect(columnOf(storm, "client=simple").scenario.planned!.client).toBeUndefined();
+    expect(columnOf(storm, "capacity=off").scenario.cluster.capacity).toBeUndefined();
+  });
+
+  it.each([
+    ["capacity.queue=5", "name capacity.rate too"],
+    ["client.backoff=1s", "name client.retries too"],
+    ["client.retries=11", "at most 10"],
+    ["client=fast", "driver"],
+    ["capacity.rate=5,capacity.queue=2001", "at most 2"],
+  ])("refuse %s", (setting, words) => {
+    expect(() => columnOf(planOf(light), setting)).toThrow(words);
+  });
+
+  it("of a lab session are played again, with each request once", async () => {
+    const lab = new DrivenLab();
+    await lab.call("cluster.new", { nodes: 3 });
+    await lab.call("capacity.set", { capacity: { rate: 5, queue: 3 } });
+    await lab.call("load.set", { running: true, opsPerSecond: 20, client: { timeout: 500, retries: 2 } });
+    await lab.pass(3_000);
+    await lab.call("load.set", { running: false });
+    await lab.pass(3_000);
+    const planned = planOfLab(lab);
+    const [own, again] = [runFigures(lab.recorded()).whole, finish(seedFigures(planned.scenario, 1)).whole];
+    expect(again.requests).toBe(own.requests);
+    for (const { failed, attempts, requests } of [own, again]) {
+      expect(failed).toBeGreaterThan(0);
+      expect(attempts).toBeGreaterThan(requests);
+    }
+    expect(finish(seedFigures(columnOf(planned, "capacity=off").scenario, 1)).whole.failed).toBe(0);
+  });
+});
+
 describe("the columns", () => {
   it.each(Object.entries({ cut, script }))("of a %s make the same requests at the same times", (_, text) => {
     const planned = planOf(text);
