@@ -346,10 +346,11 @@ describe("an experiment", () => {
     const real = async () => (await lab.state()).studio.experiment?.real;
     await lab.call("data.put", { node: "node-1", key: "measured", value: "v" });
     const from = { session: (await lab.state()).session.id };
-    const { measured } = await eventually(() =>
-      lab.call("experiment.start", { from, settings: ["client=driver"] }),
-    );
-    expect(measured!.whole.writes!.medianMs).toBeGreaterThan(0);
+    // The lab records its clients' times a moment later.
+    await eventually(async () => {
+      const { measured } = await lab.call("experiment.start", { from, settings: ["client=driver"] });
+      expect(measured!.whole.writes!.medianMs).toBeGreaterThan(0);
+    });
 
     const { columns } = await lab.call("experiment.start", {
       from: { scenario: "played" },
