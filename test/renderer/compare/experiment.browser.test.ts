@@ -41,12 +41,16 @@ it(
     await axe.look("table", "main");
     expect((await real.running.state()).load.running).toBe(false);
     const titles = ["R 2, W 2 (yours)", "R 1, W 1", "sloppy quorum", "strong (Raft)"];
-    expect(await table.getByRole("columnheader").allTextContents()).toEqual(titles);
+    expect(await table.getByRole("columnheader").allTextContents()).toEqual([
+      "your recordingmeasured",
+      ...titles.map((title) => `${title}simulated`),
+    ]);
     const cells = await table
       .getByRole("row", { name: "failed at nodes 4, 5" })
       .getByRole("cell")
       .allTextContents();
-    expect(Number.parseFloat(cells[1]!)).toBeLessThan(Number.parseFloat(cells[0]!));
+    const [measured, yours, ofOneReplica] = cells.map((cell) => Number.parseFloat(cell));
+    expect(ofOneReplica).toBeLessThan(Math.min(measured!, yours!));
 
     const exported = await savedBy("Export as a page");
     for (const text of [...titles, ...cells, "latencies are a model"]) expect(exported).toContain(text);
