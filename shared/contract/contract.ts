@@ -643,7 +643,7 @@ const labStateSchema = z.object({
     failed: z.number(),
     /** The nodes that it asks. Absent means "running". */
     to: z.enum(loadTargets).optional(),
-    /** The requests that were due and not sent, because too many were open or no node could be asked. Absent means 0. */
+    /** The requests that were due and not sent, because too many were open, no node could be asked, or the lab was late. Absent means 0. */
     skipped: z.number().optional(),
     /** Absent for the simple client. */
     client: clientInMsSchema.strip().optional(),

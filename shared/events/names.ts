@@ -463,8 +463,8 @@ export const labEvents = {
   /** From now on each node admits `rate` client requests a second, and at most `queue` wait. Without them, there is no limit. */
   capacity: { rate: optional(number), queue: optional(number) },
   /**
-   * A load to all nodes skipped `count` requests, because too many were in flight. Recorded at most once a second, and
-   * when the load ends.
+   * A load to all nodes or with a configured client skipped `count` requests, because too many were in flight or the
+   * lab was late. Recorded at most once a second, and when the load ends.
    */
   "load-skipped": { count: number },
   /** Messages travel slowly from now on ("slow"), or as fast as they can ("real"). A session begins at real speed. */

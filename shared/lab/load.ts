@@ -26,7 +26,7 @@ const baskets: Mix = {
   keys: ["ada", "alan", "barbara", "edsger", "grace"],
 };
 const goods = ["tea", "bread", "apples", "rice", "lemons", "honey", "coffee", "pears"];
-/** After the lab itself has stood still, it makes up for at most this much time. */
+/** After the lab itself has stood still, it makes up for at most this much time. It skips the other requests. */
 const catchUpMsMax = 1_000;
 /** Shortest interval of the timer. At a high rate, several operations are sent each time. */
 const beatMsMin = 10;
@@ -111,6 +111,9 @@ export class Load {
     const sinceLastBeat = client === undefined ? () => beatMs : this.#stopwatch();
     this.#endBeat = this.#options.every(beatMs, () => {
       this.#due += (opsPerSecond * sinceLastBeat()) / 1000;
+      const missed = Math.max(0, Math.floor(this.#due - (opsPerSecond * (beatMs + catchUpMsMax)) / 1000));
+      this.#due -= missed;
+      if (this.#options.hand?.isOn !== true) this.#skip(missed);
       for (; this.#due >= 1; this.#due -= 1) void this.#operate();
       if (++beats % Math.ceil(recordEveryMs / beatMs) === 0) this.#recordSkips();
     });
@@ -134,7 +137,7 @@ export class Load {
     return () => {
       const before = last;
       last = backend.now!();
-      return Math.min(last - before, catchUpMsMax + 1_000 / this.#settings.opsPerSecond);
+      return last - before;
     };
   }
 
@@ -161,9 +164,9 @@ export class Load {
     this.#inFlightAt.set(node, (this.#inFlightAt.get(node) ?? 0) + change);
   }
 
-  #skip(): void {
-    this.#skipped += 1;
-    if (this.#settings.to === "all" || this.#settings.client !== undefined) this.#unrecordedSkips += 1;
+  #skip(count = 1): void {
+    this.#skipped += count;
+    if (this.#settings.to === "all" || this.#settings.client !== undefined) this.#unrecordedSkips += count;
   }
 
   #recordSkips(): void {

@@ -59,7 +59,7 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return `The request “${sentTitle(event)}” ${end} after ${duration(detail.ms ?? 0)} and ${plural(attempts.length, "attempt")}.`;
     }
     case "load-skipped":
-      return `The load skipped ${plural(detail.count ?? 0, "request")}, because too many were in flight.`;
+      return `The load skipped ${plural(detail.count ?? 0, "request")}, because too many were in flight or the lab was late.`;
     case "settings":
       return settingsSentence(detail);
     case "compare":

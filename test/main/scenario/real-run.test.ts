@@ -11,6 +11,8 @@ import type { StoreView } from "../../../shared/kinds/store/scenario/answers.ts"
 import type { RunVerdict } from "../../../shared/scenario/run.types.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
+import { fieldOf } from "../../../shared/events/typed.ts";
+import { attemptsOf } from "../../../shared/trace/clients/attempts.ts";
 import { skipped } from "../../skipped.ts";
 import { causalClient, expectSessionsKept } from "../../shared/scenario/causal-client.ts";
 import { isRunning } from "../lab/running-lab.ts";
@@ -65,6 +67,30 @@ describe("clients", () => {
     const { record, verdict } = await play(causalClient);
     expect(verdict.broken).toBeNull();
     expectSessionsKept(record);
+  });
+});
+
+describe("a configured client and a capacity", () => {
+  it("retries what a node rejects, and the end of the run lifts the limit for its final reads", async () => {
+    const { record, verdict } = await play(`
+      name: Busy
+      cluster: { nodes: 3, capacity: { rate: 0.1, queue: 1 } }
+      load: { rate: 20, for: 1s, keys: 3, client: { timeout: 500ms, retries: 1, backoff: 10ms } }
+      expect:
+        - explained-reads: true
+        - no-lost-writes: true
+    `);
+    expectHolds(verdict);
+    const requests = record.events.filter(({ name }) => name === "client-request").map(attemptsOf);
+    expect(requests).toHaveLength(20);
+    expect(requests.flat().map(({ error }) => error)).toEqual(expect.arrayContaining(["busy", "timed_out"]));
+    for (const [first, second] of requests) {
+      expect(second === undefined).toBe(first!.error === undefined);
+      expect(second?.node).not.toBe(first!.node);
+    }
+    const served = record.events.flatMap((event) => fieldOf(event, "attempt") ?? []);
+    expect(served.length).toBeGreaterThan(0);
+    expect(requests.flat().map(({ id }) => id)).toEqual(expect.arrayContaining(served));
   });
 });
 

@@ -1,10 +1,11 @@
 /** The lab's load with a configured client, and the nodes' capacity. */
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { CommandParams } from "../../../shared/contract/contract.ts";
 import { detailOf } from "../../../shared/events/typed.ts";
 import { inFlightMax, openRequestsMax } from "../../../shared/lab/load-limits.ts";
 import { clientDefaults, typicalDriver } from "../../../shared/overload/client-settings.ts";
 import type { RequestRecord } from "../../../shared/overload/retrying.ts";
+import { SimulatedBackend } from "../../../shared/simulation/lab/backend.ts";
 import { DrivenLab } from "../simulation/lab/driven-lab.ts";
 
 async function started(cluster: CommandParams<"cluster.new"> = {}): Promise<DrivenLab> {
@@ -70,6 +71,16 @@ describe("the client", () => {
     expect([openRequestsMax, skipped]).toEqual([5_000, 200]);
     const counts = named(lab, "load-skipped").map((event) => detailOf(event, "load-skipped").count!);
     expect(counts.reduce((sum, count) => sum + count)).toBe(skipped);
+  });
+
+  it("makes up for a second in which the lab stood still, and counts the rest as skipped", async () => {
+    const lab = await started();
+    const stoodStill = vi.spyOn(SimulatedBackend.prototype, "now");
+    await lab.call("load.set", { running: true, opsPerSecond: 10, client: {} });
+    stoodStill.mockReturnValue(stoodStill.mock.results.at(-1)!.value + 5_150);
+    onTestFinished(() => stoodStill.mockRestore());
+    await lab.pass(500);
+    expect(lab.state().load).toMatchObject({ ok: 11, skipped: 40 });
   });
 
   it("hides a killed node once it is detected, which the simple client does not", async () => {

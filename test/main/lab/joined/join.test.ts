@@ -123,6 +123,10 @@ describe("with one address", () => {
       expect(refusalIn(state, name)).toMatch(/^A joined lab cannot /);
       expect(await lab.refusal(name, { node: "node-1" })).toBe(refusalIn(state, name));
     }
+    const overload = refusalIn(state, "capacity.set");
+    expect(overload).toMatch(/^A joined lab cannot limit/);
+    expect(await lab.refusal("capacity.set", { capacity: { rate: 1 } })).toBe(overload);
+    expect(await lab.refusal("load.set", { running: true, client: {} })).toBe(overload);
     expect(await lab.refusal("disk.fault", { node: "node-1", fault: { kind: "power-cut" } })).toMatch(
       /would end the node/,
     );
