@@ -76,13 +76,21 @@ describe("a configured client and a capacity", () => {
       name: Busy
       cluster: { nodes: 3, capacity: { rate: 0.1, queue: 1 } }
       load: { rate: 20, for: 1s, keys: 3, client: { timeout: 500ms, retries: 1, backoff: 10ms } }
+      steps:
+        - at: 2500ms
+          do:
+            - capacity: off
+            - put: { node: node-1, key: own, value: one }
+            - get: { node: node-2, key: own }
+            - capacity: { rate: 0.1, queue: 0 }
       expect:
         - explained-reads: true
         - no-lost-writes: true
     `);
     expectHolds(verdict);
+    expect(record.events.findLast(({ name }) => name === "capacity")!.detail).toEqual({});
     const requests = record.events.filter(({ name }) => name === "client-request").map(attemptsOf);
-    expect(requests).toHaveLength(20);
+    expect(requests.flat()).toHaveLength(record.calls.filter(({ call }) => "attempt" in call.request).length);
     expect(requests.flat().map(({ error }) => error)).toEqual(expect.arrayContaining(["busy", "timed_out"]));
     for (const [first, second] of requests) {
       expect(second === undefined).toBe(first!.error === undefined);
