@@ -24,6 +24,38 @@ async function pauseAll(lab: DrivenLab): Promise<void> {
   for (const { id } of lab.state().nodes) await lab.call("node.pause", { node: id });
 }
 
+const overloadedCounts = async (client: typeof clientDefaults | null) => {
+  const lab = await started();
+  await lab.call("capacity.set", { capacity: { rate: 0.1 } });
+  await lab.call("load.set", { running: true, opsPerSecond: 100, client });
+  await lab.pass(2_000);
+  await lab.call("load.set", { running: false });
+  await lab.call("capacity.set", { capacity: null });
+  await lab.pass(100);
+  const { ok, failed, skipped = 0 } = lab.state().load;
+  return { sent: ok + failed, skipped, recorded: requestsOf(lab).length };
+};
+
+const failuresAfterDetection = async (client: typeof typicalDriver | null) => {
+  const lab = await started({ nodes: 5 });
+  await lab.call("load.set", { running: true, opsPerSecond: 60, to: "all", client });
+  await lab.call("node.kill", { node: "node-5" });
+  await lab.until(() => {
+    const beliefs = named(lab, "member").map((event) => detailOf(event, "member"));
+    expect(beliefs.filter(({ status }) => status === "dead")).toHaveLength(4);
+  });
+  const before = lab.state().load;
+  await lab.pass(3_000);
+  const { ok, failed } = lab.state().load;
+  expect(ok - before.ok).toBeGreaterThan(120);
+  return { failed: failed - before.failed, errors: errorsOf(lab) };
+};
+
+const naming = (params: object) => ({
+  code: "bad_input",
+  message: expect.stringContaining(Object.keys(params)[0]!),
+});
+
 describe("the client", () => {
   it("stays until it is replaced, has defaults, and is undone", async () => {
     const lab = await started();
@@ -40,24 +72,13 @@ describe("the client", () => {
     await lab.call("undo", {});
     await lab.call("undo", {});
     expect(lab.state().load).toMatchObject({ running: true, opsPerSecond: 7, client: typicalDriver });
-    expect(detailOf(named(lab, "load").at(-1)!, "load").clientSettings).toEqual(typicalDriver);
+    expect(detailOf(named(lab, "load").at(-1), "load").clientSettings).toEqual(typicalDriver);
   });
 
   it("keeps the rate however slow the cluster is, while the simple client skips requests", async () => {
-    const counts = async (client: typeof clientDefaults | null) => {
-      const lab = await started();
-      await lab.call("capacity.set", { capacity: { rate: 0.1 } });
-      await lab.call("load.set", { running: true, opsPerSecond: 100, client });
-      await lab.pass(2_000);
-      await lab.call("load.set", { running: false });
-      await lab.call("capacity.set", { capacity: null });
-      await lab.pass(100);
-      const { ok, failed, skipped = 0 } = lab.state().load;
-      return { sent: ok + failed, skipped, recorded: requestsOf(lab).length };
-    };
-    expect(await counts(clientDefaults)).toEqual({ sent: 200, skipped: 0, recorded: 200 });
+    expect(await overloadedCounts(clientDefaults)).toEqual({ sent: 200, skipped: 0, recorded: 200 });
     const sent = inFlightMax + 3;
-    expect(await counts(null)).toEqual({ sent, skipped: 200 - sent, recorded: 0 });
+    expect(await overloadedCounts(null)).toEqual({ sent, skipped: 200 - sent, recorded: 0 });
   });
 
   it("skips and counts the requests beyond its bound", async () => {
@@ -84,22 +105,11 @@ describe("the client", () => {
   });
 
   it("hides a killed node once it is detected, which the simple client does not", async () => {
-    const failures = async (client: typeof typicalDriver | null) => {
-      const lab = await started({ nodes: 5 });
-      await lab.call("load.set", { running: true, opsPerSecond: 60, to: "all", client });
-      await lab.call("node.kill", { node: "node-5" });
-      await lab.until(() => {
-        const beliefs = named(lab, "member").map((event) => detailOf(event, "member"));
-        expect(beliefs.filter(({ status }) => status === "dead")).toHaveLength(4);
-      });
-      const before = lab.state().load;
-      await lab.pass(3_000);
-      const { ok, failed } = lab.state().load;
-      expect(ok - before.ok).toBeGreaterThan(120);
-      return { failed: failed - before.failed, errors: errorsOf(lab) };
-    };
-    expect(await failures(typicalDriver)).toEqual({ failed: 0, errors: new Set([undefined, "unreachable"]) });
-    expect((await failures(null)).failed).toBeGreaterThan(20);
+    expect(await failuresAfterDetection(typicalDriver)).toEqual({
+      failed: 0,
+      errors: new Set([undefined, "unreachable"]),
+    });
+    expect((await failuresAfterDetection(null)).failed).toBeGreaterThan(20);
   });
 
   it("waits long enough for slow motion, and no longer at real speed", async () => {
@@ -201,10 +211,6 @@ describe("refusals", () => {
       { retry: 3 },
     ];
     const capacities = [{ rate: 0 }, { queue: 2_001, rate: 1 }, { queue: -1, rate: 1 }, { size: 1, rate: 1 }];
-    const naming = (params: object) => ({
-      code: "bad_input",
-      message: expect.stringContaining(Object.keys(params)[0]!),
-    });
     for (const client of clients)
       await expect(lab.call("load.set", { running: true, client } as never)).rejects.toMatchObject(
         naming(client),

@@ -165,5 +165,5 @@ it("rejects its requests when the node stops, so that their clients know that th
   await lab.call("node.stop", { node: "node-1" });
   expect(await Promise.all(waiting.map(statusOf))).toEqual([503, 503]);
   const reports = (await lab.recorded()).filter(({ node, name }) => node === "node-1" && name === "queue");
-  expect(fieldOf(reports.at(-1)!, "rejected")).toBe(2);
+  expect(fieldOf(reports.at(-1), "rejected")).toBe(2);
 });
