@@ -208,7 +208,7 @@ describe("refusals", () => {
       { backoff: -1 },
       { retryOn: "any" },
       { keys: 5 },
-      { retry: 3 },
+      { jitter: 3 },
     ];
     const capacities = [{ rate: 0 }, { queue: 2_001, rate: 1 }, { queue: -1, rate: 1 }, { size: 1, rate: 1 }];
     for (const client of clients)
