@@ -23,7 +23,7 @@ interface Measure {
   readonly showsCapacity?: true;
 }
 
-export interface Plot {
+interface Plot {
   readonly title: string;
   readonly titleY: number;
   readonly bars: readonly (Pick<Series, "name" | "tone"> & { readonly path: string })[];
@@ -67,7 +67,7 @@ const ofQueues: Measure = {
   series: [{ name: "", tone: "queue", valueOf: ({ queue }) => queue }],
 };
 
-export const describeNumber = (value: number): string =>
+const describeNumber = (value: number): string =>
   value < 10 ? String(Math.round(value * 10) / 10) : withCommas(Math.round(value));
 
 interface Frame {
@@ -111,7 +111,7 @@ function plotOf({ title, series, isRate, showsCapacity }: Measure, sums: Through
       // One failure among thousands must still be seen.
       return low === high
         ? ""
-        : `M${edgeOf(index)} ${low.toFixed(1)}h${wide}v${-Math.max(1.5, low - high).toFixed(1)}h${-wide}z`;
+        : `M${edgeOf(index)} ${low.toFixed(1)}h${wide}v${(-Math.max(1.5, low - high)).toFixed(1)}h${-wide}z`;
     });
     return { name, tone, path: paths.join("") };
   });

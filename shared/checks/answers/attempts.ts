@@ -91,7 +91,7 @@ export function oneWritePerToken(history: History): History {
 const mayRepeat = (attempt: Operation): boolean =>
   attempt.mayRepeat === true && attempt.outcome === "unknown";
 
-const alone = ({ token: _, ...attempt }: Operation, id: number): Operation => ({
+const alone = ({ token: _token, ...attempt }: Operation, id: number): Operation => ({
   ...attempt,
   id,
   process: `${attempt.process} (attempt ${attempt.id})`,

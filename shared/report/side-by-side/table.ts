@@ -88,13 +88,14 @@ function faultsOf(columns: readonly Column[]): MatchedFault[] {
   }));
 }
 
+const isAlike = ({ alongside, during, durationMs }: FaultFigures, other: FaultFigures): boolean =>
+  alongside.includes(other.title) &&
+  Math.abs((durationMs ?? 0) - (other.durationMs ?? 0)) < togetherMs &&
+  Math.abs(during.requests - other.during.requests) <= during.requests / 100 &&
+  Math.abs(during.failed - other.during.failed) <= during.requests / 100;
+
 /** The same requests began during both, apart from those between two signals to real processes. */
 function areSimultaneous(a: MatchedFault, b: MatchedFault): boolean {
-  const isAlike = ({ alongside, during, durationMs }: FaultFigures, other: FaultFigures): boolean =>
-    alongside.includes(other.title) &&
-    Math.abs((durationMs ?? 0) - (other.durationMs ?? 0)) < togetherMs &&
-    Math.abs(during.requests - other.during.requests) <= during.requests / 100 &&
-    Math.abs(during.failed - other.during.failed) <= during.requests / 100;
   return a.byColumn.every((seeds, column) => {
     const others = b.byColumn[column]!;
     return seeds.length === others.length && seeds.every((fault, seed) => isAlike(fault, others[seed]!));
@@ -125,9 +126,10 @@ function describeLength(found: readonly FaultFigures[]): string {
   return `for ${range}${lengths.length < found.length ? ", or until the end" : ""}`;
 }
 
+const quoted = (each: string): string => `“${each}”`;
+
 function describeFault({ found, partners = [] }: MatchedFault): string {
   const { title, turn } = found[0]!;
-  const quoted = (each: string): string => `“${each}”`;
   const overlapping = new Set(found.flatMap(({ alongside }) => alongside));
   const others = [...overlapping].filter((each) => !partners.includes(each)).map(quoted);
   const named = others.length > namedMax ? counted(others.length, "other fault") : others.join(", ");

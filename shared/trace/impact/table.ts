@@ -30,7 +30,7 @@ export interface ImpactTable {
 
 const none = "–";
 
-export function describeShare({ requests, failed }: Omit<RequestCount, "unknown">): string {
+function describeShare({ requests, failed }: Omit<RequestCount, "unknown">): string {
   if (requests < percentFrom) return requests === 0 ? none : `${failed} of ${requests}`;
   return describePercent({ requests, failed });
 }

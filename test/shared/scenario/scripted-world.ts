@@ -106,6 +106,8 @@ export class ScriptedWorld {
         this.#say(`act ${output.id}: ${describeAction(output.action)}`);
         this.#act(output.id, output.action);
         break;
+      case "request":
+        throw new RangeError("A scripted run has no retrying client.");
       case "played":
         throw new RangeError("A scripted run is never open.");
       case "observe":

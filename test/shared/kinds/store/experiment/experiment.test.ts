@@ -42,12 +42,13 @@ const script = `steps:
 
 const figures = (scenario: Scenario, seed: number) => Promise.resolve(finish(seedFigures(scenario, seed)));
 
+const columnOf = (planned: Planned, setting: string) => columnsOf(planned, [setting])[1]!;
+
 describe("the client and the capacity", () => {
   const storm = planOf(
     "load: { for: 1s, client: { timeout: 1s, retries: 3 } }",
     "nodes: 3, capacity: { rate: 20 }",
   );
-  const columnOf = (planned: Planned, setting: string) => columnsOf(planned, [setting])[1]!;
 
   it("are offered first where there can be a retry storm", () => {
     const labels = offerOf(storm).offered.map(({ label }) => label);
