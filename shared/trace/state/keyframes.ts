@@ -28,6 +28,12 @@ export interface PieceStart {
 
 /** An event may be recorded up to this long after a later one. */
 const usualDelayMs = 2_000;
+/**
+ * In a busy lab, the nodes' events lag further behind the lab's own. Each would then invalidate the newest keyframe, so
+ * the delay follows them, up to this limit, and shrinks again by the factor.
+ */
+const delayMsMax = 60_000;
+const delayDecay = 0.8;
 /** Number of events between two keyframes that are kept. A jump to any moment reads about this many. */
 const usualInterval = 1_000;
 /** Total number of rows in all kept states, which limits them to some hundred megabytes. */
@@ -55,10 +61,11 @@ export class Keyframes {
   #newest: TimeMs = Number.NEGATIVE_INFINITY;
   #kept: Kept[] = [];
   #interval: number;
-  readonly #delayMs: number;
+  readonly #delayMsMin: number;
+  #delayMs: number;
 
   constructor({ delayMs = usualDelayMs, interval = usualInterval } = {}) {
-    this.#delayMs = delayMs;
+    this.#delayMs = this.#delayMsMin = delayMs;
     this.#interval = interval;
   }
 
@@ -118,12 +125,17 @@ export class Keyframes {
   #settle(): void {
     const until = this.#newest - this.#delayMs;
     const settled = lowerBound(this.#unsettled, ({ at }) => at < until);
+    const [keptBefore, lagMs] = [this.#kept.length, this.#newest - (this.#unsettled[0]?.at ?? until)];
     for (const event of this.#unsettled.splice(0, settled)) {
       fold(this.#state, event);
       if (timeOrder(event, this.#after) > 0) this.#after = { at: event.at, id: event.id };
       // An event that comes very late is folded when it arrives. The states kept for later moments lack it.
       else this.#kept = this.#kept.filter(({ after }) => timeOrder(after, event) < 0);
     }
+    this.#delayMs =
+      this.#kept.length < keptBefore
+        ? Math.min(delayMsMax, 1.5 * lagMs)
+        : Math.max(this.#delayMsMin, delayDecay * this.#delayMs);
     const from = this.#unsettled.reduce((least, { id }) => Math.min(least, id), this.#recent.at(-1)!.id + 1);
     const count = lowerBound(this.#recent, ({ id }) => id < from);
     for (const event of this.#recent.splice(0, count)) this.#summary.take(event);
