@@ -16,6 +16,7 @@ export function barsOf(
   unanswered: ReadonlyMap<RequestId, RecordedEvent>,
   style: StoryStyle,
   awaitedBy: (request: RecordedEvent) => string | undefined,
+  isAbandoned: (request: RecordedEvent) => boolean,
 ): Bar[] {
   const nameOf = (node: string, request: string | undefined) =>
     `${style.answersAnywhere ? "" : node} ${request}`;
@@ -67,6 +68,10 @@ export function barsOf(
       ];
     }
     const { mark, reply } = answer;
+    if (isAbandoned(asked.lead)) {
+      const text = `${label}: too late, the client gave up`;
+      return [{ ...bar, to: mark.x, answered: mark, outcome: "failed", text, result: "too late" }];
+    }
     const [read, ...others] = readValues(reply, values.shorten) ?? [];
     const isRead = (value: Value) => value.text === read && others.length === 0;
     return [

@@ -37,6 +37,7 @@ import type { Moment, TimedFault } from "./timed.ts";
 import { nodeTone } from "./tones.ts";
 import type { DrawnFault, Story, Stub, Value } from "./types.ts";
 import { unansweredOf } from "./unanswered.ts";
+import { wasAbandoned } from "../../trace/clients/attempts.ts";
 import { noValues, type Values } from "./values.ts";
 import { numbersOfValues } from "./versions.ts";
 import { spanBarsOf } from "./written.ts";
@@ -174,6 +175,7 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
       unanswered.byRequest,
       style,
       (asked) => awaitedBy(eventLog, asked, chosen.until)?.label,
+      (asked) => wasAbandoned(eventLog, asked),
     ).map((bar) => withClient(eventLog, bar)),
     spans: isForeign(eventLog) ? spanBarsOf(eventLog, marks) : [],
     bands,

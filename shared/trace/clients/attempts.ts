@@ -1,8 +1,10 @@
 /** A request of the retrying client, as its event "client-request" records it. */
 import type { RecordedEvent } from "../../events/event.ts";
-import { detailOf } from "../../events/typed.ts";
+import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import type { TimeMs } from "../../ids.ts";
+import { oncePer } from "../../memoise.ts";
 import { attemptId } from "../../overload/retrying.ts";
+import { type EventLog, Following } from "../event-log.ts";
 import type { TimeSpan } from "../search/subject.ts";
 
 export interface RecordedAttempt extends TimeSpan {
@@ -32,6 +34,26 @@ export function attemptsOf(event: RecordedEvent): RecordedAttempt[] {
     isAbandoned: abandoned === true,
     isUnknown: unknown === true,
   }));
+}
+
+const abandonedIn = oncePer((eventLog: EventLog) => {
+  const ids = new Set<string>();
+  const following = new Following(eventLog, {
+    later(event) {
+      if (!isLab(event, "client-request")) return;
+      for (const { id, isAbandoned } of attemptsOf(event)) if (isAbandoned) ids.add(id);
+    },
+  });
+  return { ids, following };
+});
+
+/** Whether a node's event "request" is an attempt whose client has stopped waiting for it. */
+export function wasAbandoned(eventLog: EventLog, request: RecordedEvent): boolean {
+  const id = fieldOf(request, "attempt");
+  if (id === undefined) return false;
+  const { ids, following } = abandonedIn(eventLog);
+  following.catchUp();
+  return ids.has(id);
 }
 
 export const isUnansweredAttempt = ({ isAbandoned, error }: RecordedAttempt): boolean =>

@@ -11,6 +11,7 @@ import { chartOf, outlineOf } from "../../../../shared/trace/outline/outline.ts"
 import { figuresOfFold, runFigures } from "../../../../shared/trace/outline/run-figures.ts";
 import { sweepSeeds } from "../../../sweep.ts";
 import { playedSource } from "../../explain/causes/played.ts";
+import { storyOfKeys } from "../../pictures/story/draw-story.ts";
 
 function generated(seed: number) {
   const draw = drawFrom(seed);
@@ -140,6 +141,22 @@ it.each(seeds)("seed %i: the figures are the same when the events arrive in batc
     fold.chart();
   }
   expect(figuresOfFold(fold)).toEqual(runFigures(events));
+});
+
+it("a story shows an attempt as a success only if its client got the response", () => {
+  const outcomes = seeds.flatMap((seed) => {
+    const { eventLog, attempts } = runOf(seed);
+    const outcomeOf = new Map(attempts.map(({ id, outcome }) => [id, outcome]));
+    return ["k1", "k2"].flatMap((key) =>
+      storyOfKeys(eventLog, [key]).bars.map(({ asked, outcome, result }) => ({
+        result,
+        isFalse:
+          outcome === "ok" && (outcomeOf.get(detailOf(asked.lead, "request").attempt!) ?? "ok") !== "ok",
+      })),
+    );
+  });
+  expect(outcomes.filter(({ isFalse }) => isFalse)).toEqual([]);
+  expect(outcomes.map(({ result }) => result)).toContain("too late");
 });
 
 it.each(seeds)("seed %i: a retried request is explained attempt by attempt", (seed) => {
