@@ -103,7 +103,8 @@ function plotOf({ title, series, isRate, showsCapacity }: Measure, sums: Through
   const highest = columns.map((each) =>
     Math.max(stackOf(each, series.length), showsCapacity ? 1.3 * (each.capacity ?? 0) : 0),
   );
-  const y = scaleLinear([0, Math.max(1, ...highest)], [bottom, top + em * 2.3]);
+  const roof = top + Math.min(em * 2.3, 0.42 * (bottom - top));
+  const y = scaleLinear([0, Math.max(1, ...highest)], [bottom, roof]);
   const bars = series.map(({ name, tone }, place) => {
     const paths = columns.map((column, index) => {
       const [low, high] = [y(stackOf(column, place)), y(stackOf(column, place + 1))];
@@ -117,10 +118,10 @@ function plotOf({ title, series, isRate, showsCapacity }: Measure, sums: Through
   });
   const values = y
     .ticks(Math.max(1, (bottom - top) / (em * 3.5)))
-    .filter((value) => isRate || Number.isInteger(value));
+    .filter((value) => (isRate || Number.isInteger(value)) && (value === 0 || y(0) - y(value) > em * 0.9));
   return {
     title,
-    titleY: top + em * 1.75,
+    titleY: roof - em * 0.3,
     bars,
     ticks: values.map((value) => ({ px: y(value), text: describeNumber(value) })),
     capacity: showsCapacity ? capacityLine(sums, y, frame) : null,
@@ -145,7 +146,7 @@ export function layOutThroughput(
   );
   const hasCapacity = sums.columns.some(({ capacity }) => capacity !== null);
   const measures = [ofRequests, ofAttempts, ...(hasCapacity ? [ofQueues] : [])];
-  const pitch = Math.max(em * 4.5, (room.height - top - em * 1.5) / measures.length);
+  const pitch = Math.max(em * 2.7, (room.height - top - em * 1.5) / measures.length);
   const bottom = top + pitch * measures.length;
   const edgeOf = (column: number): number => Math.round(x(origin + column * sums.columnMs));
   return {

@@ -132,4 +132,4 @@ export function describeRecovery(
 export const describeRetryShare = ({ retryShare }: Recovery): string | null =>
   retryShare === undefined
     ? null
-    : `In that time, ${Math.round(100 * retryShare)} % of the attempts were retries.`;
+    : `After the fault, ${Math.round(100 * retryShare)} % of the attempts were retries.`;

@@ -46,5 +46,5 @@ it("compares the attempts with the capacity", () => {
   expect(describeRecovery(recovery, false)).toBe(
     "The cluster had not recovered 10 s after the fault ended. Attempts were at 2.5 times its capacity.",
   );
-  expect(describeRetryShare(recovery)).toBe("In that time, 75 % of the attempts were retries.");
+  expect(describeRetryShare(recovery)).toBe("After the fault, 75 % of the attempts were retries.");
 });
