@@ -31,6 +31,8 @@ export const retryStorm: Scene = {
     const seconds = { before: 10, during: 8, after: 30 };
     await causeRetryStorm(page, (phase) => page.waitForTimeout(1_000 * seconds[phase]));
     await enlarge(page, "chart");
+    // The last requests end with their last retry.
+    await page.waitForTimeout(7_000);
     await take("retry-storm");
   },
 };

@@ -34,6 +34,6 @@ export async function causeRetryStorm(
   await wait("after");
   await loadMenu(page).click();
   await page.getByRole("menuitem", { name: "Stop the load" }).click();
-  await outlineRow(page, "node-4 paused").click();
+  await outlineRow(page, "node-5 paused").click();
   await page.locator("[data-details]").getByText("had not recovered").waitFor();
 }
