@@ -9,6 +9,9 @@ export const nodeId = z
   .refine((text): boolean => isNodeId(text), "must be 1 to 63 letters, digits, dots, dashes or underscores")
   .transform((text) => text as NodeId);
 export const nodeIds = z.array(nodeId).min(1).max(1_000);
+export const zoneName = z
+  .string()
+  .regex(/^[A-Za-z0-9._-]{1,63}$/, "must be 1 to 63 letters, digits, dots, dashes or underscores");
 const shareError = "must be a share from 0 to 1, like 0.3";
 export const share = z.number(shareError).min(0, shareError).max(1, shareError);
 export const count = z.number().int().min(0).max(1_000_000);

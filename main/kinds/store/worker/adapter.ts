@@ -49,6 +49,7 @@ async function open(options: StoreOptions, callbacks: NodeCallbacks): Promise<Ad
     isClusterExisting: options.existingCluster,
     gossip,
     virtualNodes: options.virtualNodes,
+    zone: options.zone,
     membership: membershipOf(options),
     replication: replicationOf(options),
     dataBytesMax: bytesMax,

@@ -14,6 +14,7 @@ export const storeFlags = (): readonly Option[] =>
       "--existing-cluster",
       "on an empty disk, do not form a new cluster until all seeds have responded",
     )
+    .option("--zone <name>", "this node's availability zone; the replicas of a key are spread over the zones")
     .option("--gossip [boolean]", "probe and gossip with other nodes; false runs alone", "true")
     .option("--preset <preset>", "timing of membership: lab, lan or classroom", "lan")
     .option(

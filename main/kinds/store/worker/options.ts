@@ -11,6 +11,7 @@ import {
   settingsSchema,
 } from "../../../../shared/kinds/store/replication/settings.ts";
 import { shown } from "../../../../shared/text/settings/shape.ts";
+import { zoneName } from "../../../../shared/text/settings/terms.ts";
 import { userPath } from "../../../files/path.ts";
 import {
   address,
@@ -29,6 +30,12 @@ export const replicationTyped = (written: string) =>
 const membershipTyped = (written: string) =>
   settingsTyped("--membership", '{"probeInterval": "100ms"}', membershipSchema, written);
 
+function zoneTyped(written: string): string {
+  const { error } = zoneName.safeParse(written);
+  if (error) throw new OptionsError(`--zone ${error.issues[0]!.message}, not ${shown(written)}.`);
+  return written;
+}
+
 const mergeFile = parsedBy((written) => {
   const file = parseMergeFile(written);
   if (file === null) {
@@ -45,6 +52,7 @@ const schema = nodeOptions
   .safeExtend({
     seeds: z.array(address("--seed-node", "localhost:8081")).default([]),
     existingCluster: z.boolean().default(false),
+    zone: parsedBy(zoneTyped).optional(),
     autoCleanup: z.boolean().default(false),
     gossip: z.boolean().default(true),
     preset: oneOf("--preset", presets).default("lan"),

@@ -175,6 +175,7 @@ export class Parts {
     this.start = new Start({ ...recovery, decision, settings, recorded });
     this.rebalancer = new Rebalancer({
       ...recovery,
+      zone: config.zone,
       handover: this.handover,
       missed,
       start: this.start,

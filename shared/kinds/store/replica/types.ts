@@ -163,6 +163,8 @@ export interface StoreSettings {
   /** False for a single node that neither probes nor gossips. */
   readonly gossip: boolean;
   readonly virtualNodes: number;
+  /** This node's availability zone. Either all members have one, or none has. */
+  readonly zone?: string | undefined;
   readonly membership: MembershipConfig;
   /** For absent settings, `replicationDefaults` are used. */
   readonly replication: Quorum & Pick<ReplicationConfig, "requestTimeout"> & Partial<ReplicationSettings>;

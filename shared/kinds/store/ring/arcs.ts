@@ -1,6 +1,6 @@
 /** Geometry of the hash ring: positions on the circle and the arcs that nodes own. */
 
-import { ringSize } from "./ring.ts";
+import { type Ring, ringSize } from "./ring.ts";
 
 /** A virtual node and its position. */
 interface RingPoint {
@@ -106,6 +106,8 @@ export interface WalkStep {
   readonly node: string;
   /** A place is passed over when its node was met before, or has nothing to do with the key. */
   readonly role: "owner" | "stand-in" | "passed";
+  /** At the first virtual node of a node that is skipped because its zone has its share: the `owners` in that zone. */
+  readonly skipped?: { readonly zone: string; readonly owners: readonly string[] };
 }
 
 /** Walks clockwise from `position` until it has met `owners` different nodes, and then on to the fallbacks. */
@@ -129,6 +131,32 @@ export function walk(
     met.add(point.node);
   }
   // With fewer nodes than wanted, the search went all the way round.
+  return steps.slice(0, steps.findLastIndex(({ role }) => role !== "passed") + 1);
+}
+
+/** As `walk`, but a ring with zones skips nodes. The owners are in clockwise order, and not in that of preference. */
+export function walkOn(
+  ring: Ring,
+  position: number,
+  n: number,
+  fallbacks: readonly string[] = [],
+): WalkStep[] {
+  const { points } = ring;
+  const zones: Readonly<Record<string, string>> | undefined = ring.zones;
+  if (zones === undefined) return walk(points, position, n, fallbacks);
+  const owners: readonly string[] = ring.ownersAt(position, n);
+  let found = 0;
+  const steps = walk(points, position, ring.nodes.length).map((step): WalkStep => {
+    if (step.role === "passed") return step;
+    if (owners.includes(step.node)) {
+      found += 1;
+      return step;
+    }
+    const zone = zones[step.node] ?? "";
+    const skipped = { zone, owners: owners.filter((owner) => (zones[owner] ?? "") === zone) };
+    const role = fallbacks.includes(step.node) ? "stand-in" : "passed";
+    return { ...step, role, ...(found < owners.length && { skipped }) };
+  });
   return steps.slice(0, steps.findLastIndex(({ role }) => role !== "passed") + 1);
 }
 

@@ -6,6 +6,8 @@ import type { Ring } from "./ring.ts";
 export interface MemberChange {
   readonly kind: "join" | "leave";
   readonly node: NodeId;
+  /** The zone by which the node's keys are placed. */
+  readonly zone?: string | undefined;
   /** Absent while the change goes on, and when it is complete. */
   readonly setback?: Setback | undefined;
 }
@@ -32,7 +34,7 @@ export interface ChangedRing {
 
 /** `ring` may have the node or not. Null for the only node. */
 export function changedRing(change: MemberChange, ring: Ring, n: number): ChangedRing | null {
-  const [within, without] = [ring.with(change.node), ring.without(change.node)];
+  const [within, without] = [ring.with(change.node, change.zone), ring.without(change.node)];
   if (without.nodes.length === 0) return null;
   const [before, after] = change.kind === "join" ? [without, within] : [within, without];
   return { change, before, after, n, moves: movesBetween(before.points, after.points) };

@@ -9,12 +9,16 @@
  * Guarantees: the owners of a key are distinct nodes; a node that joins again has its points only once; the ring
  * depends only on the set of nodes, not on the order in which they joined; equal positions are ordered by node.
  *
+ * With zones, the owners of a key are spread over them (./zones). The same nodes in other zones are another ring, so
+ * whatever stores or compares rings must include `zones`, as `name` does.
+ *
  * Source: Karger et al. 1997, "Consistent Hashing and Random Trees", §4; DeCandia et al. 2007, "Dynamo", §4.2 and 4.3.
  */
 import type { Key, NodeId } from "../../../ids.ts";
 import { none } from "../../../lists.ts";
 import { Cache } from "../../../memoise.ts";
 import { sha256Hex } from "../../../text/sha256.ts";
+import { spreadOverZones, type Zones, zonesAmong } from "./zones.ts";
 
 /** Positions on the ring: 0 to ringSize - 1. */
 export const ringSize = 2 ** 32;
@@ -46,12 +50,17 @@ const positionsOf = (node: NodeId, virtualNodes: number) =>
     Float64Array.from({ length: virtualNodes }, (_, i) => ringPosition(`${node}#${i}`)),
   );
 
+const nameOf = (nodes: readonly NodeId[], zones: Zones | undefined): string =>
+  (zones === undefined ? nodes : nodes.map((node) => `${node}@${zones[node] ?? ""}`)).join(" ");
+
 /** Immutable: when a node joins or leaves, there is a new ring. Its points are computed when they are first needed. */
 export class Ring {
   readonly virtualNodes: number;
   /** Sorted by name. */
   readonly nodes: readonly NodeId[];
-  /** The nodes with spaces between them, as messages name a ring. */
+  /** Undefined when no node has a zone. */
+  readonly zones: Zones | undefined;
+  /** The nodes and their zones with spaces between them, as messages name a ring. */
   readonly name: string;
   #points: readonly RingPoint[] | null = null;
   /** Lists of owners found so far: by number of owners, then by the point at which the walk begins. */
@@ -59,24 +68,29 @@ export class Ring {
   /** Each of these lists once, by its nodes: hundreds of walks give the same few lists. */
   readonly #lists = new Map<string, readonly NodeId[]>();
 
-  private constructor(nodes: readonly NodeId[], virtualNodes: number) {
+  private constructor(nodes: readonly NodeId[], virtualNodes: number, zones: Zones | undefined) {
     this.nodes = nodes;
-    this.name = nodes.join(" ");
+    this.zones = zones;
+    this.name = nameOf(nodes, zones);
     this.virtualNodes = virtualNodes;
   }
 
-  static of(nodes: readonly NodeId[], virtualNodes = defaultVirtualNodes): Ring {
+  /** `zones` may also name other nodes. */
+  static of(nodes: readonly NodeId[], virtualNodes = defaultVirtualNodes, zones?: Zones): Ring {
     if (!Number.isInteger(virtualNodes) || virtualNodes < 1) {
       throw new RangeError(`a node needs at least one virtual node, not ${virtualNodes}`);
     }
     const isSorted = nodes.every((node, index) => index === 0 || nodes[index - 1]! < node);
     const sorted = isSorted ? nodes : [...new Set(nodes)].sort();
-    return rings.of(`${virtualNodes} ${sorted.join(" ")}`, () => new Ring([...sorted], virtualNodes));
+    const own = zonesAmong(sorted, zones);
+    return rings.of(`${virtualNodes} ${nameOf(sorted, own)}`, () => new Ring([...sorted], virtualNodes, own));
   }
 
   /** This ring plus one node. A node that is already on it is not added again. */
-  with(node: NodeId): Ring {
-    return this.nodes.includes(node) ? this : Ring.of([...this.nodes, node], this.virtualNodes);
+  with(node: NodeId, zone?: string): Ring {
+    if (this.nodes.includes(node)) return this;
+    const zones = zone === undefined ? this.zones : { ...this.zones, [node]: zone };
+    return Ring.of([...this.nodes, node], this.virtualNodes, zones);
   }
 
   without(node: NodeId): Ring {
@@ -84,6 +98,7 @@ export class Ring {
     return Ring.of(
       this.nodes.filter((other) => other !== node),
       this.virtualNodes,
+      this.zones,
     );
   }
 
@@ -98,8 +113,8 @@ export class Ring {
   }
 
   /**
-   * The preference list of a key: the first `n` distinct nodes met walking clockwise from its position; fewer when the
-   * ring has fewer. The same array for the same list: two lookups and a binary search.
+   * The preference list of a key: the first `n` distinct nodes met walking clockwise from its position, spread over the
+   * zones; fewer when the ring has fewer. The same array for the same list: two lookups and a binary search.
    */
   owners(key: Key, n: number): readonly NodeId[] {
     return this.ownersAt(this.position(key), n);
@@ -158,10 +173,11 @@ export class Ring {
   }
 
   #walk(start: number, wanted: number): readonly NodeId[] {
-    const { points } = this;
-    const found: NodeId[] = [];
+    const { points, nodes, zones } = this;
+    const nodeAt = (step: number): NodeId => points[(start + step) % points.length]!.node;
+    const found = zones === undefined ? [] : spreadOverZones(nodes, zones, wanted, nodeAt);
     for (let step = 0; found.length < wanted; step++) {
-      const { node } = points[(start + step) % points.length]!;
+      const node = nodeAt(step);
       if (!found.includes(node)) found.push(node);
     }
     const name = found.join(" ");

@@ -11,6 +11,7 @@ import {
   object,
   oneOf,
   optional,
+  record,
   pair,
   record,
   text,
@@ -139,6 +140,8 @@ export const storeEvents = {
     isOnRing: optional(boolean),
     /** The resync has found no other replica for some of the node's ranges. */
     isPartial: optional(boolean),
+    /** The zone of each node that is on the ring, joins it or leaves it, if keys are placed by zones. */
+    zones: optional(record(text)),
   },
   /** op internal: tombstones that every member has agreed to forget. */
   reaped: { keys: texts },

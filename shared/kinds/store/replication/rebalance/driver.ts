@@ -220,14 +220,16 @@ export class MoveDriver {
     phase: MoveProgress["phase"],
     waitingFor: readonly NodeId[] = [],
   ): void {
-    const { records, handover, node } = this.#options;
+    const { records, handover, node, placements } = this.#options;
     const { progress } = move;
     if (progress.phase === phase && progress.waitingFor?.join() === waitingFor.join()) return;
     const keys = progress.about === node ? { keys: handover.received } : {};
     move.progress = { ...progress, phase, epoch: records.epoch, ...keys, waitingFor };
     const isOnRing = isCounted(records.get(progress.about)!);
     const isPartial = progress.kind === "rebuild" && this.#options.start.report?.mayLackWrites;
-    fx.local("move", internal, { ...move.progress, isOnRing, ...(isPartial && { isPartial }) });
+    const { zones } = placements.everybody.with(progress.about, move.record.zone);
+    const detail = { ...move.progress, isOnRing, ...(isPartial && { isPartial }), ...(zones && { zones }) };
+    fx.local("move", internal, detail);
   }
 
   /**

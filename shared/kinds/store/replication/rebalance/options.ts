@@ -16,6 +16,7 @@ import type { Quarantine } from "./quarantine.ts";
 
 export interface RebalanceOptions extends PartOptions {
   readonly address: string;
+  readonly zone: string | undefined;
   readonly records: Records;
   readonly placements: Placements;
   readonly handover: Handover;

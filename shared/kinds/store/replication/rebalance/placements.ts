@@ -151,9 +151,11 @@ export class Placements {
     this.#known = [];
     this.#stable = new Map();
     const nodes = all.filter(isCounted).map(({ node }) => node);
-    this.#ring = Ring.of(nodes, this.#virtualNodes);
+    const zones = Object.fromEntries(all.flatMap(({ node, zone }) => (zone ? [[node, zone]] : [])));
+    this.#ring = Ring.of(nodes, this.#virtualNodes, zones);
     const present = all.filter(({ phase }) => phase !== "left").map(({ node }) => node);
-    this.#everybody = present.length === nodes.length ? this.#ring : Ring.of(present, this.#virtualNodes);
+    this.#everybody =
+      present.length === nodes.length ? this.#ring : Ring.of(present, this.#virtualNodes, zones);
     const moving = all.filter((record) => isMoving(record) || mayLeave(record));
     this.#moving = moving;
     this.#others = moving.map((record) => toggled(this.#ring, record));
@@ -164,11 +166,11 @@ export class Placements {
 }
 
 /** The ring without the move, if the ring already includes it; otherwise the ring with the move. */
-function toggled(ring: Ring, { node, phase }: TopologyRecord): Ring {
+function toggled(ring: Ring, { node, phase, zone }: TopologyRecord): Ring {
   switch (phase) {
     case "joining":
     case "exiting":
-      return ring.with(node);
+      return ring.with(node, zone);
     case "entering":
     case "leaving":
     case "rebuilding":

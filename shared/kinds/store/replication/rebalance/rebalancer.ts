@@ -360,12 +360,14 @@ export class Rebalancer implements ReplicationPart {
     const disks = fields.disks ?? (isOwn && known?.disks === undefined ? [disk] : undefined);
     // The version after a proposal is kept for its result, which may be under way.
     const step = known !== undefined && isAbandoning(known) && phase === "joining" ? 2 : 1;
+    const zone = isOwn ? this.#options.zone : known!.zone;
     records.learn({
       node,
       address: isOwn ? address : known!.address,
       phase,
       version: (known?.version ?? 0) + step,
       by,
+      ...(zone !== undefined && { zone }),
       ...(holds && { holds }),
       ...(disks && { disks }),
       ...(known !== undefined && (mayLeave(known) || known.phase === "entering") && { wasLeaving: true }),

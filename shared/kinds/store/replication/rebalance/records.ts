@@ -11,6 +11,7 @@
  * phase counts, and after that the name, so that all nodes choose the same record. Their epochs are equal all the same.
  */
 import { isNodeId, type NodeId } from "../../../../ids.ts";
+import { isZoneName } from "../../ring/zones.ts";
 
 /**
  * - `joining`: gets the writes of its future keys and collects the others; it does not count yet.
@@ -32,6 +33,8 @@ export interface TopologyRecord {
   readonly version: number;
   /** The node that carries out the move: the moving node itself, or another one if it cannot. */
   readonly by: NodeId;
+  /** Absent in a cluster without zones. */
+  readonly zone?: string;
   /**
    * For a node that joins or is rebuilt, the data that it brings: `all` that it held when it went down, or `old` data
    * that is quarantined. Absent when it brings none. Nodes of an older version leave this out.
@@ -99,8 +102,9 @@ export const recordIn = (received: unknown, node: NodeId): TopologyRecord | unde
   listOf(received).find((record) => record?.node === node);
 
 /** Checks a record, because it comes from another process. Invalid records are dropped. */
-function isValid({ node, address, phase, version, by, holds, disks }: TopologyRecord): boolean {
+function isValid({ node, address, phase, version, by, holds, disks, zone }: TopologyRecord): boolean {
   return (
+    (zone === undefined || isZoneName(zone)) &&
     (disks === undefined || isDisks(disks)) &&
     (holds === undefined || holds === "all" || holds === "old") &&
     typeof node === "string" &&
@@ -186,7 +190,7 @@ export class Records {
     if (known?.version === record.version && known?.phase === record.phase && known?.by === record.by)
       return false;
     if (!isValid(record) || (known && !replaces(record, known))) return false;
-    const { node, address, phase, version, by, holds } = record;
+    const { node, address, phase, version, by, holds, zone } = record;
     const disks = joinDisks(known?.disks, record.disks);
     this.#records.set(node, {
       node,
@@ -194,6 +198,7 @@ export class Records {
       phase,
       version,
       by,
+      ...(zone !== undefined && { zone }),
       ...(holds && { holds }),
       ...(disks.length > 0 && { disks }),
       ...(phase === "rebuilding" && mayLeave(record) && { wasLeaving: true }),
