@@ -1,11 +1,21 @@
 /** Flags and messages that `lightcone lab` and the desktop application must understand alike. This module imports nothing of Electron. */
 
 /** With one of these, a cluster starts or is joined although there are files to open. */
-export const clusterFlags = ["nodes", "kind", "settings", "preset", "consistency", "resume", "join"] as const;
+export const clusterFlags = [
+  "nodes",
+  "kind",
+  "settings",
+  "preset",
+  "consistency",
+  "zones",
+  "resume",
+  "join",
+] as const;
 
 /** These say how a cluster is started, so they make no sense with --join. */
 export const flagsAgainstJoin = [
   ...clusterFlags.filter((name) => name !== "join"),
+  "zone-latency",
   "merge",
   "module",
   "clock-store",

@@ -6,7 +6,13 @@ import { badInput } from "../../shared/contract/errors.ts";
 import { clockStoreSchema, paces, presets } from "../../shared/contract/state.ts";
 import { storageDefaults, storageSettingsSchema } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
-import { nodeNamesFlagSchema, settingsFlagSchema, startLoadSchema } from "../../shared/lab/flags.ts";
+import {
+  nodeNamesFlagSchema,
+  settingsFlagSchema,
+  startLoadSchema,
+  zoneLatencyFlagSchema,
+  zonesFlagSchema,
+} from "../../shared/lab/flags.ts";
 import { userPath } from "../files/path.ts";
 import { clusterConsistencies, parseMergeFile } from "../kinds/flags.ts";
 import type { LabOptions } from "../lab/lab.ts";
@@ -32,6 +38,8 @@ const flagsSchema = storageSettingsSchema
     settings: settingsFlagSchema.optional(),
     preset: z.enum(presets).optional(),
     consistency: z.enum(clusterConsistencies).optional(),
+    zones: zonesFlagSchema.optional(),
+    "zone-latency": zoneLatencyFlagSchema.optional(),
     pace: z.enum(paces).default("slow"),
     load: startLoadSchema.default(0),
     "data-dir": z.string().min(1).optional(),
@@ -117,6 +125,7 @@ export function readFlags(args: string[], defaultDataDir: string): DesktopFlags 
     "clock-wrappers": clockWrappers,
     "allow-file": allowCode,
     "clients-at": clientsAt,
+    "zone-latency": zoneLatencyMs,
     ...settings
   } = rest;
   const { log, snapshots, sync, recovery, pace, ...cluster } = settings;
@@ -126,6 +135,7 @@ export function readFlags(args: string[], defaultDataDir: string): DesktopFlags 
       ...cluster,
       allowCode,
       clientsAt,
+      zoneLatencyMs,
       modules,
       join: joinParamsOf(join, { tokenFile, tlsCa }),
     }),

@@ -39,6 +39,7 @@ export interface NodeSetup {
 
 export interface NodeLaunch {
   readonly node: NodeSetup;
+  readonly zone?: string | undefined;
   /** Faults that its disk has from the start. */
   readonly diskFaults: readonly LiveDiskFault[];
   readonly peers: readonly Pick<NodeState, "id" | "address">[];
@@ -101,13 +102,14 @@ export interface NodeContact extends Pick<NodeSetup, "clockStore" | "storage"> {
   readonly line: NodeLine;
   readonly address: string;
   readonly life: number;
+  readonly zone?: string | undefined;
   /** How far the clock of its host is ahead of the lab's, by the latest measurement. */
   readonly clockOffsetMs: () => number;
 }
 
 export interface FinderListener {
   /** The node belongs to the cluster, but has not been reached yet. */
-  onFound(node: string, address: string): void;
+  onFound(node: string, address: string, zone?: string): void;
   onConnected(node: string, contact: NodeContact): void;
   /** A connection has ended, or an attempt has failed. `hasEnded`: the node has said that its process ends. */
   onUnreachable(node: string, reason: string, hasEnded: boolean): void;
@@ -129,7 +131,7 @@ export interface NodeFinder extends NodeSource {
   /** Where the lab was told to look. */
   readonly addresses: readonly string[];
   /** The nodes that are known before `follow`. */
-  readonly members: readonly Pick<NodeState, "id" | "address">[];
+  readonly members: readonly Pick<NodeState, "id" | "address" | "zone">[];
   /** Follows the cluster until `close`. Resolves when each node has been tried once, or after a few seconds. */
   follow(listener: FinderListener): Promise<void>;
   /** Throws LabError for a fault that would not end by itself. */

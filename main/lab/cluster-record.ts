@@ -20,10 +20,10 @@ import { hostOf } from "../kinds/hosts.ts";
 const recordName = "cluster.json";
 /**
  * Format 2 names a kind of node, format 3 has code files, a program or settings of the log, format 4 a system,
- * format 5 the setting `autoCleanup`, and format 6 `raft.elections`. A cluster is written in the lowest format that can
- * describe it, so that earlier versions can resume it.
+ * format 5 the setting `autoCleanup`, format 6 `raft.elections`, and format 7 zones. A cluster is written in the lowest
+ * format that can describe it, so that earlier versions can resume it.
  */
-export const clusterFormatMax = 6;
+export const clusterFormatMax = 7;
 
 const recordSchema = z.object({
   /** Same as the name of the folder. A copy under another name belongs to the user. */

@@ -22,6 +22,7 @@ import { ContextCheck } from "../../shared/lab/contexts.ts";
 import { loadEvent } from "../../shared/lab/load.ts";
 import { Tempo } from "../../shared/lab/tempo.ts";
 import { UndoStack } from "../../shared/lab/undo.ts";
+import type { Zones } from "../../shared/lab/zones.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import { afterAwake, onStandstill } from "../standstill.ts";
@@ -83,6 +84,7 @@ export class Cluster implements LabCluster {
   readonly network: Network;
   readonly recorder: Recorder;
   readonly tempo: Tempo;
+  readonly zones: Zones;
   readonly hand: Hand | null;
   readonly workload: HostedWorkload | undefined;
   readonly undo = new UndoStack();
@@ -114,6 +116,7 @@ export class Cluster implements LabCluster {
     this.#pacer = new Pacer({
       timers: backend.kind.timers,
       nodes: () => this.supervisor.all().map(({ id }) => id),
+      distanceMs: (from, to) => this.zones.latencyBetween(from, to),
       send: (node, message) => this.supervisor.get(node).send(message),
       fence: () => this.supervisor.fence(),
       wait,
@@ -162,12 +165,14 @@ export class Cluster implements LabCluster {
       onRoster: options.onRoster ?? (() => undefined),
       onNotice: options.onNotice,
     });
+    this.zones = this.supervisor.zones;
     this.hand = handOf(this, this.#links, options.onChange);
     this.faults = new NodeFaults(this);
     this.readers = new StorageReaders(this.supervisor, backend.kind.state.kind);
     this.disks = new DiskFaults(this.supervisor, this.recorder, backend.source);
     this.network = new Network({
       links: this.#links,
+      zones: this.zones,
       rules: this.#rules,
       recorder: this.recorder,
       supervisor: this.supervisor,
@@ -220,7 +225,7 @@ export class Cluster implements LabCluster {
 
   /** Follows the nodes of the backend's finder. Resolves when each of them has been tried once. */
   async join(finder: NodeFinder): Promise<void> {
-    for (const { id, address } of finder.members) this.supervisor.addFound(id, address);
+    for (const { id, address, zone } of finder.members) this.supervisor.addFound(id, address, zone);
     this.#introduce();
     this.#beginWatching();
     await finder.follow(new Follower(this, this.#links, this.#rules, this.#options.onChange));
@@ -242,10 +247,11 @@ export class Cluster implements LabCluster {
     return {
       version,
       pace: this.tempo.pace,
-      cluster: { ...this.backend.kind.state, name: this.settings.name },
+      cluster: { ...this.backend.kind.state, ...this.zones.shown, name: this.settings.name },
       nodes: this.supervisor
         .all()
-        .map(({ state }) => (this.isJoined ? { ...state, refusals: refusalsOf(backend, state.id) } : state)),
+        .map(({ id, state }) => ({ ...state, ...this.zones.fieldOf(id) }))
+        .map((state) => (this.isJoined ? { ...state, refusals: refusalsOf(backend, state.id) } : state)),
       links: this.#links.list(),
       partition: this.#links.partition,
       load: this.tempo.load,
@@ -271,6 +277,7 @@ export class Cluster implements LabCluster {
     this.recorder.lab("cluster", {
       name,
       ...this.backend.kind.recorded,
+      ...this.zones.shown,
       nodes: nodes.map((node) => node.id),
       clockStore,
       ...(isResumed && { resumed: true }),
@@ -283,6 +290,7 @@ export class Cluster implements LabCluster {
       this.recorder.lab("node-added", {
         node,
         address,
+        ...this.zones.fieldOf(node),
         outcomes,
         ...(index === 0 && scenario && { scenario }),
       });
@@ -302,6 +310,13 @@ export class Cluster implements LabCluster {
     if (clockOffsetMs !== undefined)
       this.recorder.lab("connected", { node, address, life, offsetMs: clockOffsetMs });
     if (status === "paused") this.recorder.lab("pause", { node, ...(pid !== null && { pid }) });
+  }
+
+  setZoneLatency(ms: number): Promise<void> {
+    this.recorder.lab("zone-latency", { ms });
+    this.supervisor.setZoneLatency(ms);
+    this.#pacer.sendToAll();
+    return this.supervisor.fence();
   }
 
   run<Result>(job: Job<Result>): Promise<Result> {

@@ -103,12 +103,19 @@ export class NodeFaults implements LabFaults {
   }
 
   /** Adds a node, by default with the next free number, and waits until it serves. */
-  async add(name?: string): Promise<string> {
-    const [node] = await this.#supervisor.addNodes(name === undefined ? 1 : [name]);
+  async add({
+    name,
+    zone,
+  }: { readonly name?: string; readonly zone?: string | undefined } = {}): Promise<string> {
+    const [node] = await this.#supervisor.addNodes(name === undefined ? 1 : [name], zone);
     if (node === undefined) throw new LabError("internal", "No node was made.");
     // An earlier node of that name may have left data, which must not be used by this one.
     if (name !== undefined) starterOf(this.#cluster.backend).erase(node, "all");
-    this.#recorder.lab("node-added", { node: node.id, address: node.address });
+    this.#recorder.lab("node-added", {
+      node: node.id,
+      address: node.address,
+      ...this.#supervisor.zones.fieldOf(node.id),
+    });
     this.#cluster.network.recordLinks(node.id);
     await node.inTurn(() => this.#supervisor.start(node));
     return node.id;

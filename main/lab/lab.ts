@@ -42,10 +42,10 @@ import { loadSqlite } from "../storage/sqlite-binary.ts";
 import { isAlgorithmFile } from "../../shared/text/code-file.ts";
 import { usualLoad } from "../../shared/lab/pacer.ts";
 
-/** `nodes`, `kind`, `settings`, `preset` and `clientsAt` are those of the first cluster. */
+/** `nodes`, `kind`, `settings`, `preset`, `clientsAt` and the zones are those of the first cluster. */
 export interface LabOptions extends Pick<
   CommandParams<"cluster.new">,
-  "nodes" | "kind" | "settings" | "preset" | "clientsAt"
+  "nodes" | "kind" | "settings" | "preset" | "clientsAt" | "zones" | "zoneLatencyMs"
 > {
   /** Holds the clusters' data and the recorded sessions, for one lab at a time. It is made if it does not exist. */
   readonly dataDir: string;
@@ -119,6 +119,8 @@ function firstCluster({
   settings,
   preset,
   clientsAt,
+  zones,
+  zoneLatencyMs,
   consistency = "eventual",
   autoCleanup,
 }: LabOptions): CommandParams<"cluster.new"> {
@@ -133,6 +135,8 @@ function firstCluster({
     settings,
     preset,
     clientsAt,
+    zones,
+    zoneLatencyMs,
     replication,
     allowCode: kind === undefined ? [] : [kind],
   };

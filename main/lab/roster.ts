@@ -2,6 +2,8 @@
 import { z } from "zod";
 import { clockStoreSchema, nodeIdSchema } from "../../shared/contract/state.ts";
 import { storageSettingsSchema } from "../../shared/contract/storage.ts";
+import { zoneLatencyMsMax } from "../../shared/faults/zone-layout.ts";
+import { zoneName } from "../../shared/text/settings/terms.ts";
 
 const whole = z.number().int().min(0);
 
@@ -10,6 +12,7 @@ export const rosterSchema = z.object({
     z.object({
       id: nodeIdSchema,
       port: whole,
+      zone: zoneName.optional(),
       clockStore: clockStoreSchema,
       storage: storageSettingsSchema,
     }),
@@ -18,6 +21,8 @@ export const rosterSchema = z.object({
   removed: z.array(nodeIdSchema),
   /** Number of the last node that was made. Numbers are not used twice. */
   lastNumber: whole,
+  /** With zones: the latency between them, as it was last set. */
+  zoneLatencyMs: z.number().min(0).max(zoneLatencyMsMax).optional(),
 });
 
 /** The nodes of a cluster, and how each is started. */

@@ -1,7 +1,11 @@
 /** Carries out the acts of a scenario on real processes and their network. */
 import { LabError } from "../../shared/contract/errors.ts";
+import { actsOnZone, type ZoneAct, zoneActs } from "../../shared/faults/zone.ts";
+import { asNodeId } from "../../shared/ids.ts";
 import { onlySimulated } from "../../shared/kinds/formats.ts";
 import { playByHand } from "../../shared/lab/hand/steps.ts";
+import type { LabFaults } from "../../shared/lab/types.ts";
+import { hitZone } from "../../shared/lab/zone-commands.ts";
 import { isHandAction } from "../../shared/scenario/schema/by-hand.ts";
 import type { FaultAction } from "../../shared/scenario/run.types.ts";
 import type { Cluster } from "../lab/cluster.ts";
@@ -17,6 +21,21 @@ export async function carryOut(cluster: Cluster, disks: RealDisks, action: Fault
   const { faults, network, supervisor, recorder, hand } = cluster;
   if (isHandAction(action) && hand !== null) return cluster.run(playByHand(hand, action));
   if (isHandAction(action) || action.name === "fire") throw new LabError("refused", onlySimulated);
+  if (actsOnZone(action)) {
+    // A scenario's kill may tear the node's disk.
+    const ofNodes: Pick<LabFaults, ZoneAct> = {
+      kill: (node) => disks.kill(asNodeId(node)),
+      pause: (node) => faults.pause(node),
+      resume: (node) => faults.resume(node),
+      restart: (node, clock) => faults.restart(node, clock),
+    };
+    await hitZone(
+      { zones: cluster.zones, supervisor, recorder, faults: ofNodes },
+      zoneActs[action.name],
+      action.value,
+    );
+    return undefined;
+  }
   switch (action.name) {
     case "kill":
       return disks.kill(action.value);
@@ -29,7 +48,7 @@ export async function carryOut(cluster: Cluster, disks: RealDisks, action: Fault
     case "restart":
       return faults.restart(action.value.node, action.value.clock);
     case "add":
-      await faults.add(action.value);
+      await faults.add({ name: action.value });
       return undefined;
     case "remove":
       return faults.remove(action.value).catch(async (error: unknown) => {
@@ -51,6 +70,8 @@ export async function carryOut(cluster: Cluster, disks: RealDisks, action: Fault
       return cluster.tempo.setPace(action.value === "real" ? "real" : "slow");
     case "capacity":
       return cluster.tempo.setCapacity(action.value === "off" ? null : action.value);
+    case "zone-latency":
+      return cluster.setZoneLatency(action.value);
     case "note":
       return recorder.lab("note", { text: action.value });
     default:

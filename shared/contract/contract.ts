@@ -8,6 +8,8 @@ import { z } from "zod";
 import { capacitySchema } from "../overload/capacity.ts";
 import { clientInMsSchema } from "../overload/client-settings.ts";
 import { answerLossSchema } from "../faults/connections.ts";
+import { zoneLatencyMsMax, zoneLayoutSchema } from "../faults/zone-layout.ts";
+import { zoneName } from "../text/settings/terms.ts";
 import type { AlgorithmInfo, SystemInfo } from "../kinds/contracts.ts";
 import type { Feature } from "../node/features.ts";
 import { consistency, requestToken } from "../scenario/schema/terms.ts";
@@ -66,6 +68,8 @@ const loadRate = z.number().min(0.1).max(1000);
 const empty = z.object({});
 const rowName = z.object({ key: z.string(), scope: z.string() });
 const node = z.object({ node: nodeIdSchema });
+const zone = z.object({ zone: zoneName });
+const zoneLatencyMs = z.number().min(0).max(zoneLatencyMsMax);
 const textSchema = z
   .string()
   .refine((text) => text.isWellFormed(), "It holds half a character (a lone surrogate): send whole text.");
@@ -161,6 +165,12 @@ export const commandSchemas = {
     w: z.number().int().min(1).optional(),
     /** Settings of replication that differ from the defaults. Times are in milliseconds. */
     replication: z.record(z.string(), z.unknown()).optional(),
+    /** Only for the store: the names of its zones, which get the nodes in turn, or the nodes of each zone. */
+    zones: zoneLayoutSchema.optional(),
+    /** False: the lab knows the zones, but the nodes place replicas without them. */
+    zoneAware: z.boolean().optional(),
+    /** The one-way latency between nodes of different zones. */
+    zoneLatencyMs: zoneLatencyMs.optional(),
     clockStore: clockStoreSchema.optional(),
     /** How every node stores its data. For absent fields, the settings with which the lab was started are used. */
     storage: storageSettingsSchema.partial().optional(),
@@ -212,8 +222,8 @@ export const commandSchemas = {
    * With null, no fault reaches them.
    */
   "clients.locate": z.object({ node: nodeIdSchema.nullable() }),
-  /** Starts one more node, and returns its name. */
-  "node.add": empty,
+  /** Starts one more node, and returns its name. Without `zone`, it goes to the zone with the fewest nodes. */
+  "node.add": zone.partial(),
   /** Removes a node from the cluster and from the lab. If it is running, it leaves gracefully first. */
   "node.remove": node,
   /** Deletes the data directory of a node that is not running. This cannot be undone. */
@@ -308,6 +318,18 @@ export const commandSchemas = {
   }),
   /** Unblocks every link. With `all`, latency, loss, duplication and reordering end too. */
   "partition.heal": z.object({ all: z.boolean().optional() }),
+  /** Kills all nodes of a zone. Undo restarts them in one step. */
+  "zone.kill": zone,
+  /** Pauses all running nodes of a zone. */
+  "zone.pause": zone,
+  /** Lets the paused nodes of a zone go on. */
+  "zone.resume": zone,
+  /** Starts all nodes of a zone. Those that are running are killed first. */
+  "zone.restart": zone,
+  /** Cuts a zone off from all other nodes, and replaces the present partition. */
+  "zone.isolate": zone,
+  /** Sets the one-way latency between nodes of different zones. It is not a fault, so a heal leaves it. */
+  "zone.latency": z.object({ ms: zoneLatencyMs }),
   /** Ends the message rules with this name, such as those of `merkle.differ`. */
   "rule.end": z.object({ name: z.string() }),
   /** Takes back the last action that can be undone. */
@@ -464,6 +486,7 @@ type NodeCommand =
   | "node.remove"
   | "node.wipe"
   | "node.clock"
+  | `zone.${"kill" | "pause" | "resume" | "restart" | "isolate" | "latency"}`
   | "disk.fault"
   | "disk.damage"
   | "disk.putBack";
@@ -588,6 +611,8 @@ const nodeStateSchema = z.object({
   id: nodeIdSchema,
   /** host:port for clients and other nodes. */
   address: z.string(),
+  /** Absent in a cluster without zones. */
+  zone: z.string().optional(),
   /** Null while the node does not run, and in a joined cluster. */
   pid: z.number().nullable(),
   life: z.number().nullable(),
@@ -631,6 +656,10 @@ const labStateSchema = z.object({
     virtualNodes: z.number(),
     /** The settings of replication that were chosen. */
     replication: z.record(z.string(), z.unknown()).optional(),
+    /** The zones that have a node. These three fields are absent without zones. */
+    zones: z.array(z.string()).optional(),
+    zoneAware: z.boolean().optional(),
+    zoneLatencyMs: z.number().optional(),
   }),
   nodes: z.array(nodeStateSchema),
   /** The links between all nodes, one for each ordered pair. */

@@ -12,6 +12,7 @@ const features: Partial<Record<CommandName | Group, Ability>> = {
   data: "keys",
   load: "load",
   capacity: "ring",
+  "zone.latency": "ring",
   merkle: "ring",
   raft: "raft",
   snapshot: "ring",

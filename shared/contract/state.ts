@@ -110,6 +110,8 @@ export const partitionStateSchema = z.object({
   groups: z.array(z.array(nodeIdSchema)),
   /** Cut links as ordered pairs, "node-1>node-2". */
   cut: z.array(z.string()),
+  /** Present when it cuts off this zone, which is the first group. */
+  zone: z.string().exactOptional(),
 });
 export type PartitionState = z.infer<typeof partitionStateSchema>;
 

@@ -288,6 +288,10 @@ export const labEvents = {
     virtualNodes: optional(number),
     /** Settings of replication that differ from the usual ones. */
     replication: optional(jsonObject),
+    /** With zones: their names, whether the nodes place replicas by them, and the one-way latency between them. */
+    zones: optional(texts),
+    zoneAware: optional(boolean),
+    zoneLatencyMs: optional(number),
     /** Present in labs since version 0.4.0, whose requests have `load` and `options`, and in runs that record them too. */
     clockStore: optional(text),
     /** Present when the lab's nodes are simulated. */
@@ -303,6 +307,7 @@ export const labEvents = {
   "node-added": {
     node: text,
     address: text,
+    zone: optional(text),
     // It is not in "cluster", because earlier releases cannot save a scenario from one that has an unknown field.
     outcomes: optional(oneOf("all", "own", "part")),
     /** On the first node of a run: its scenario's `load` or number of planned `requests`, and the unusual `settings` that "cluster" lacks. */
@@ -323,7 +328,7 @@ export const labEvents = {
    * In a joined cluster, in place of "node-started": the lab hears the node from now on, for the first time or again.
    * Another `life` than before means that the node has restarted. Its host's clock is `offsetMs` ahead of the lab's.
    */
-  connected: { node: text, address: text, life: number, offsetMs: number },
+  connected: { node: text, address: text, life: number, offsetMs: number, zone: optional(text) },
   /** In a joined cluster: the lab does not hear the node from now on. It may still run. `reason` is a sentence. */
   disconnected: {
     node: text,
@@ -364,6 +369,18 @@ export const labEvents = {
     endedProcess: optional(boolean),
     storage: optional(jsonObject),
   },
+  /**
+   * The lab acts on these `nodes` of a zone at once. The usual event of each node follows. A restart first kills those
+   * that are `running`.
+   */
+  "zone-fault": {
+    act: oneOf("kill", "pause", "resume", "restart"),
+    zone: text,
+    nodes: texts,
+    running: optional(texts),
+  },
+  /** From now on, each message between nodes of different zones takes `ms` longer. */
+  "zone-latency": { ms: number },
   /** Settings that apply from the next start of the node on. Without `node`, they apply to all nodes. */
   settings: {
     node: optional(text),
@@ -371,6 +388,7 @@ export const labEvents = {
     r: optional(number),
     w: optional(number),
     virtualNodes: optional(number),
+    zoneAware: optional(boolean),
   },
   /** The data directory of a node that was not running was deleted. */
   wipe: { node: text },
@@ -423,8 +441,8 @@ export const labEvents = {
   },
   /** The faults "lose-answers" with these ids have ended. */
   "end-answer-loss": { ids: list(number) },
-  /** The network is split. `groups` lists the sides, and `cut` each blocked pair "a>b". Its heal repeats `id`. */
-  partition: { id: number, kind: text, groups: list(texts), cut: texts },
+  /** The network is split. `groups` lists the sides, and `cut` each blocked pair "a>b". Its heal repeats `id`. With `zone`, the first side is that zone. */
+  partition: { id: number, kind: text, groups: list(texts), cut: texts, zone: optional(text) },
   /** Blocked links work again. */
   heal: {
     id: nullable(number),

@@ -6,8 +6,10 @@ import { duration } from "../text/time.ts";
 import { isRecord, number } from "../events/detail.ts";
 import type { Detail } from "../events/event.ts";
 import type { DetailOf } from "../events/typed.ts";
+import { listed } from "../text/listed.ts";
 
-export function partitionSentence({ groups = [], cut = [] }: DetailOf<"partition">): string {
+export function partitionSentence({ groups = [], cut = [], zone }: DetailOf<"partition">): string {
+  if (zone !== undefined) return `The lab cut off zone ${zone}: ${listed(groups[0] ?? [])}.`;
   const sides = groups.map((group) => group.join(", ")).join(" | ");
   return `The lab partitioned the network: ${groups.length === 0 ? `${cut.length} links` : sides}.`;
 }

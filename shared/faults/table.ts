@@ -38,6 +38,7 @@ import { networkFaults } from "./network.ts";
 import { processFaults } from "./process.ts";
 import { type Callers, type FaultEvent, isNodeSchema, type NodeNames, type Row } from "./row.ts";
 import type { StormChoice } from "./storm.ts";
+import { zoneFaults } from "./zone.ts";
 
 /** By the name of the action. The order is that of the schema of scenarios. */
 export const faultTable = {
@@ -46,6 +47,7 @@ export const faultTable = {
   ...networkFaults,
   ...connectionFaults,
   ...machineFaults,
+  ...zoneFaults,
 };
 
 type Table = typeof faultTable;

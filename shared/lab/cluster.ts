@@ -10,6 +10,7 @@ import type { Network } from "./network/network.ts";
 import type { Tempo } from "./tempo.ts";
 import type { LabBackend, LabFaults, LabRecorder, LabSupervisor, LabWorkload } from "./types.ts";
 import type { UndoStack } from "./undo.ts";
+import type { Zones } from "./zones.ts";
 
 export interface LabCluster {
   readonly backend: LabBackend;
@@ -19,12 +20,15 @@ export interface LabCluster {
   readonly disks: { break(id: string, fault: LiveDiskFault): Promise<void> };
   readonly network: Network;
   readonly tempo: Tempo;
+  readonly zones: Zones;
   /** Null when its messages cannot be delivered by hand. */
   readonly hand: Hand | null;
   readonly recorder: LabRecorder;
   readonly undo: UndoStack;
   /** Shows a message to the people who watch the lab. */
   readonly notify: (level: LabEvents["notice"]["level"], text: string) => void;
+  /** Records it. Resolves when the running nodes have it. */
+  setZoneLatency(ms: number): Promise<void>;
   /** Runs a job of the hand. Rejects with LabError. */
   run<Result>(job: Job<Result>): Promise<Result>;
   /** Rejects with LabError when the context belongs to another cluster. */

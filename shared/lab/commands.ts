@@ -14,6 +14,7 @@ import { nodeHandlers } from "./node-commands.ts";
 import { sendRequest } from "./requests.ts";
 import type { DataRequest } from "./types.ts";
 import { loadDetail } from "./load.ts";
+import { zoneHandlers } from "./zone-commands.ts";
 
 /** `cluster` returns the running one, or throws LabError. */
 export function clusterHandlers(cluster: () => LabCluster) {
@@ -21,6 +22,7 @@ export function clusterHandlers(cluster: () => LabCluster) {
   return {
     ...faults,
     ...kindHandlers(cluster, faults),
+    ...zoneHandlers(cluster),
     ...tempoHandlers(cluster),
     ...handHandlers(cluster),
     ...dataHandlers(cluster),

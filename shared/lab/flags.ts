@@ -2,6 +2,8 @@
 import { z } from "zod";
 import { clusterNodes, commandSchemas } from "../contract/contract.ts";
 import { parseJson } from "../text/json.ts";
+import { parseDuration } from "../text/parse-duration.ts";
+import { zoneName } from "../text/settings/terms.ts";
 
 /** The flag `--settings`. */
 export const settingsFlagSchema = z.string().transform(parseJson).pipe(z.record(z.string(), z.unknown()));
@@ -17,6 +19,18 @@ export const nodeNamesFlagSchema = z
       .filter(Boolean),
   )
   .pipe(clusterNodes.options[1]);
+
+/** The flag `--zones`: "eu-a,eu-b,eu-c". */
+export const zonesFlagSchema = z
+  .string()
+  .transform((text) => text.split(",").map((name) => name.trim()))
+  .pipe(z.array(zoneName));
+
+/** The flag `--zone-latency`: milliseconds, or a duration such as "2ms". */
+export const zoneLatencyFlagSchema = z
+  .string()
+  .transform((text) => (/^[\d.]+$/.test(text) ? Number(text) : parseDuration(text)))
+  .pipe(commandSchemas["zone.latency"].shape.ms);
 
 /** The flag `--load`: 0 for none, or a rate that `load.set` takes. */
 export const startLoadSchema = z

@@ -70,8 +70,11 @@ export const shownAs = <Fields extends NamedSettings & Pick<NodeKind, "features"
 
 /** `subject` names the kind that has none of them. Throws LabError. */
 export function refuseStoreSettings(params: NewCluster, subject: string): void {
-  const { preset, n, r, w, replication } = params;
-  const [foreign] = Object.keys({ ...withoutAbsent({ preset, n, r, w }), ...replication });
+  const { preset, n, r, w, replication, zones, zoneAware, zoneLatencyMs } = params;
+  const [foreign] = Object.keys({
+    ...withoutAbsent({ preset, n, r, w, zones, zoneAware, zoneLatencyMs }),
+    ...replication,
+  });
   if (foreign !== undefined)
     throw badInput(`"${foreign}" is a setting of the store: leave it out for ${subject}.`);
 }

@@ -27,6 +27,7 @@ const indirectUses: Readonly<Partial<Record<Use, FaultFamily>>> = {
 const accessUses: Readonly<Record<Access, readonly Use[]>> = {
   start: ["node.add"],
   overload: ["capacity.set"],
+  distance: ["zone.latency"],
   files: ["node.records", "node.replay", "node.findRecord", "disk.damage", "disk.copy", "disk.putBack"],
   reach: [
     "data.put",
@@ -62,6 +63,7 @@ export const joinedObstacles: Readonly<Partial<Record<Need, string>>> = {
   stop: "A joined lab cannot stop or remove a node, because it cannot start one: do that where the node runs.",
   overload:
     "A joined lab cannot limit the nodes' capacity or configure the load's client: try that on a cluster that the lab has started.",
+  distance: "A joined lab cannot set the latency between zones: delay their links instead.",
   wipe: "A joined lab cannot delete the data of a node: do that on the node's host.",
   files: "A joined lab cannot read or change the files of a node: do that on the node's host.",
 };

@@ -34,10 +34,11 @@ export function nodeHandlers(cluster: () => LabCluster) {
         ...(clockStore !== undefined && { clockStore }),
         storage: withoutAbsent(storage),
       }),
-    "node.add": async () => {
+    "node.add": async ({ zone }) => {
       const running = cluster();
       const { faults, network, notify } = running;
-      const node = await faults.add();
+      if (zone !== undefined) running.zones.expectSome();
+      const node = await faults.add({ zone });
       if (network.partition !== null)
         notify(
           "info",
@@ -66,7 +67,7 @@ function offerUndo({ faults, undo, supervisor }: LabCluster, name: FaultWith<"of
 }
 
 /** Whether the node is still in this state, in the same process. Without a state, whether it is still there. */
-function standing(supervisor: LabSupervisor, node: string, status: NodeStatus | null): () => boolean {
+export function standing(supervisor: LabSupervisor, node: string, status: NodeStatus | null): () => boolean {
   if (status === null) return () => supervisor.statusOf(node) !== undefined;
   // A node that was killed while it was being removed is gone already.
   if (supervisor.statusOf(node) === undefined) return () => false;

@@ -21,7 +21,7 @@ interface Retime {
   readonly skipsRepairs?: true;
 }
 
-/** `travel`: how long messages travel in slow motion, apart from faults. Null switches that off. */
+/** `travel`: how long messages travel in slow motion and between zones, apart from faults. Null switches that off. */
 export type PaceMessage = { readonly kind: "travel"; readonly travel: Travel | null } | Retime;
 
 /** The timers of a kind of node at each pace. */
@@ -84,6 +84,8 @@ export interface PacerOptions {
   readonly timers: PaceTimers | null;
   /** The nodes of the cluster in the order of their lanes. */
   readonly nodes: () => readonly string[];
+  /** The latency between zones, for real nodes. A simulated network adds it itself. */
+  readonly distanceMs?: (from: string, to: string) => number;
   readonly send: (node: string, message: PaceMessage) => void;
   /** Resolves when every node follows all earlier messages. */
   readonly fence: () => Promise<void>;
@@ -126,8 +128,18 @@ export class Pacer {
     for (const node of all) {
       if (this.#retime !== null)
         send(node, this.#skipsRepairs ? { ...this.#retime, skipsRepairs: true } : this.#retime);
-      send(node, { kind: "travel", travel: this.#isSlow ? travelFrom(node, all) : null });
+      send(node, { kind: "travel", travel: this.#travelFrom(node, all) });
     }
+  }
+
+  #travelFrom(node: string, all: readonly string[]): Travel | null {
+    const slow = this.#isSlow ? travelFrom(node, all) : null;
+    const far = all.flatMap((to) => {
+      const ms = this.#options.distanceMs?.(node, to) ?? 0;
+      return ms === 0 ? [] : [[to, ms + (slow?.to[to] ?? 0)] as const];
+    });
+    if (far.length === 0) return slow;
+    return { to: { ...slow?.to, ...Object.fromEntries(far) }, otherwise: slow?.otherwise ?? 0 };
   }
 
   #setTimers(pace: Pace): void {

@@ -8,6 +8,7 @@ import type { NodeKind, Tagged } from "../node/types.ts";
 import type { LabEventDetails } from "../events/names.ts";
 import type { Attempt } from "../overload/retrying.ts";
 import type { PaceTimers } from "./pacer.ts";
+import type { ZoneSettings } from "./zones.ts";
 
 /** Records an act on the lab's own lane. */
 export interface LabRecorder {
@@ -50,7 +51,7 @@ export interface LabFaults {
   stop(id: string): Promise<void>;
   restart(id: string, clock: "keep" | "lose", stores?: StoreChange): Promise<void>;
   /** Resolves with the name of the new node when it serves. */
-  add(): Promise<string>;
+  add(wanted?: { readonly zone?: string | undefined }): Promise<string>;
   remove(id: string): Promise<void>;
   wipe(id: string): Promise<void>;
   /** Makes the node's wall clock wrong by `offset` ms from now on, and by `drift` millionths more. */
@@ -71,6 +72,7 @@ export interface LabKind {
   readonly state: Omit<LabState["cluster"], "name"> & { kind: string; features: readonly Feature[] };
   /** Its part of the event "cluster". */
   readonly recorded: Omit<LabEventDetails["cluster"], "name" | "nodes">;
+  readonly zones?: ZoneSettings;
   /** Checks the requests of `node.call`. */
   readonly requests: NodeKind["requests"];
   /** Null when its nodes need no other timers in slow motion. */
@@ -83,10 +85,10 @@ export interface LabKind {
 
 /**
  * What a backend has unless it names an obstacle. "start": it starts nodes. "files": it reads and writes their files.
- * "overload": it sets a capacity, or configures the load's client.
+ * "overload": it sets a capacity, or configures the load's client. "distance": it sets the latency between zones.
  * "reach": it reaches the node that the command names. "write" and "operate" are rights of its token.
  */
-export type Access = "start" | "overload" | "files" | "reach" | "write" | "operate";
+export type Access = "start" | "overload" | "distance" | "files" | "reach" | "write" | "operate";
 export type Need = Access | FaultFamily;
 
 /** Reaches the nodes of one cluster, as their clients would. Requests reject with LabError. */

@@ -1,8 +1,9 @@
 /** Matches events. Conditions, labels and expectations of scenarios all use this function. */
 import { labLane, type RecordedEvent } from "../events/event.ts";
 import type { EventMatch, Scenario } from "./schema.ts";
-import { fieldOf } from "../events/typed.ts";
+import { detailOf, fieldOf } from "../events/typed.ts";
 import { isClientNote } from "../trace/clients/requests.ts";
+import { zoneActs } from "../faults/zone.ts";
 
 /** True when the event has all fields of the match. The caller must count matches for `nth`. */
 export function matches(event: RecordedEvent, match: EventMatch): boolean {
@@ -54,12 +55,14 @@ const eventOfAct: Readonly<Record<string, string>> = {
   add: "node-added",
   remove: "node-removed",
   isolate: "partition",
+  "isolate-zone": "partition",
   cut: "link",
   flap: "link",
   clog: "link",
 };
 
 function isAct(event: RecordedEvent, action: string, node: string | undefined): boolean {
+  if (Object.hasOwn(zoneActs, action)) return `${detailOf(event, "zone-fault").act}-zone` === action;
   if (event.node !== labLane || event.name !== (eventOfAct[action] ?? action)) return false;
   return node === undefined || fieldOf(event, "node") === node;
 }

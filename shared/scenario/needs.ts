@@ -31,6 +31,7 @@ export const clusterNeeds: Needs<Exclude<keyof Scenario["cluster"], "system" | "
   ...needing(["membership"], ["preset", "gossip", "membership"]),
   ...needing(["ring"], ["n", "r", "w", "virtualNodes", "requestTimeout", "traceClients", "replication"]),
   capacity: ["overload"],
+  ...needing(["ring"], ["zones", "zoneAware", "zoneLatency"]),
   modules: ["raft"],
   ...needing(["storage"], ["clocks", "storage"]),
 };
@@ -42,7 +43,7 @@ export const actionNeeds: Needs<ActionName> = {
   ...needing(["keys"], ["pace", "hold", "deliver-all", "pass-time"]),
   ...needing(["choices"], ["deliver", "drop", "duplicate", "release"]),
   ...needing(["algorithm"], ["act", "crash", "betray", "fire"]),
-  ...needing(["ring"], ["compare", "settings"]),
+  ...needing(["ring"], ["compare", "settings", "zone-latency"]),
   capacity: ["overload"],
   ...needing(["broadcast"], ["local", "tell", "broadcast", "mint"]),
   ...needing(

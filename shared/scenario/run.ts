@@ -72,7 +72,7 @@ export class ScenarioRun {
     const dialect = dialectOf(scenario.cluster);
     this.#gapMs = dialect.stepGapMs?.(scenario) ?? 0;
     watch.start(scenario.steps.flatMap(({ when }) => when ?? []));
-    this.#cluster = new ClusterWatch(scenario.cluster.nodes, watch);
+    this.#cluster = new ClusterWatch(scenario.cluster, watch);
     const timers = this.#timers;
     const emit = (output: RunOutput) => {
       if (this.#phase !== "observing" && this.#phase !== "over") this.#outputs.push(output);

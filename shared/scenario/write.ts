@@ -169,6 +169,8 @@ function valueSource(action: Action): unknown {
       return action.value.clock === "keep" ? action.value.node : action.value;
     case "link":
       return linkSource(action.value);
+    case "zone-latency":
+      return durationText(action.value);
     case "broadcast":
       return given(action.value, { order: "unordered" });
     case "clock":
@@ -225,6 +227,7 @@ const durations: ReadonlySet<string> = new Set([
   "tombstoneLifetime",
   "up",
   "within",
+  "zoneLatency",
 ]);
 
 /** The fields that differ from the defaults, with durations as text. */

@@ -20,7 +20,7 @@ export interface KindAdapter {
   /** The detail of the lab's event "cluster". */
   describe(cluster: Cluster): Detail;
   /** The settings of a node. `isFirstStart`: its process is one of those with which the cluster begins. */
-  settings(cluster: Cluster, isFirstStart: boolean): unknown;
+  settings(cluster: Cluster, isFirstStart: boolean, zone?: string): unknown;
   timers(cluster: Cluster): PaceTimers;
   /** Present when nodes join through a protocol. True when no join or leave is under way, as this node sees it. */
   isSettled?(host: SimulatedHost): boolean;

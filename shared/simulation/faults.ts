@@ -3,6 +3,8 @@
  * events as the real lab.
  */
 import { LabError } from "../contract/errors.ts";
+import { restart } from "../faults/process.ts";
+import { actsOnZone, type ZoneAct, zoneActs } from "../faults/zone.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
 import { runJob } from "../lab/hand/job.ts";
@@ -44,6 +46,7 @@ export class Faults {
       );
     if (isHandAction(action) || action.name === "fire")
       return hand === null ? done("The scenario does not run in By hand mode.") : hand.act(action, done);
+    if (actsOnZone(action)) return this.#hitZone(zoneActs[action.name], action.value, done);
     switch (action.name) {
       case "restart":
         return this.#restart(action.value, done);
@@ -102,6 +105,10 @@ export class Faults {
         machines.setCapacity(capacity);
         break;
       }
+      case "zone-latency":
+        this.#world.lab("zone-latency", { ms: action.value });
+        machines.zones.latencyMs = action.value;
+        break;
       case "note":
         this.#world.lab("note", { text: action.value });
         break;
@@ -109,6 +116,21 @@ export class Faults {
         this.#world.networkFaults.act(action);
     }
     done();
+  }
+
+  #hitZone(act: ZoneAct, zone: string, done: Done): void {
+    const fault = this.#world.machines.zones.faultOf(
+      act,
+      zone,
+      (node) => this.#machine(node as NodeId).status,
+    );
+    this.#world.lab("zone-fault", fault);
+    const errors: (string | undefined)[] = [];
+    const oneDone: Done = (error) => {
+      if (errors.push(error) === fault.nodes.length) done(errors.find((each) => each !== undefined));
+    };
+    for (const node of fault.nodes as readonly NodeId[])
+      this.act(act === "restart" ? restart(node) : { name: act, value: node }, oneDone);
   }
 
   #restart({ node, clock }: Value<"restart">, done: Done): void {
@@ -126,7 +148,7 @@ export class Faults {
     const { machines } = this.#world;
     if (machines.has(node)) return done(`There is a node "${node}" already.`);
     const machine = machines.add(node);
-    this.#world.lab("node-added", { node, address: simulatedAddress(node) });
+    this.#world.lab("node-added", { node, address: simulatedAddress(node), ...machines.zones.fieldOf(node) });
     this.#nodesChanged();
     this.#world.networkFaults.recordLinks(node);
     machines.start(machine, done);

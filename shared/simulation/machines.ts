@@ -15,6 +15,7 @@ import { type HostOwner, SimulatedHost } from "./host.ts";
 import { simulatedAddress } from "./network.ts";
 import type { Streams } from "./streams.ts";
 import type { VirtualTime } from "./virtual-time.ts";
+import { Zones } from "../lab/zones.ts";
 
 type Status = "starting" | "running" | "paused" | "stopping" | "stopped" | "killed" | "failed";
 
@@ -74,6 +75,7 @@ const killed = { code: null, signal: "SIGKILL", expected: true };
 export class Machines implements HostOwner {
   readonly time: VirtualTime;
   readonly nodeTime: HostOwner["nodeTime"];
+  readonly zones: Zones;
   readonly #options: MachinesOptions;
   readonly #machines = new Map<NodeId, Machine>();
   readonly #processes: () => number;
@@ -89,6 +91,7 @@ export class Machines implements HostOwner {
   constructor(options: MachinesOptions) {
     this.#options = options;
     this.time = options.time;
+    this.zones = new Zones({ ...options.cluster, zoneLatencyMs: options.cluster.zoneLatency });
     this.nodeTime = options.nodeTime;
     this.#processes = options.streams.open("processes");
   }
@@ -130,6 +133,7 @@ export class Machines implements HostOwner {
     };
     this.#machines.set(node, machine);
     this.#evicted.delete(node);
+    this.zones.add(node);
     this.#options.owner.addressed(node, simulatedAddress(node));
     return machine;
   }
@@ -137,6 +141,7 @@ export class Machines implements HostOwner {
   forget(node: NodeId): void {
     this.#machines.delete(node);
     this.#evicted.add(node);
+    this.zones.forget(node);
   }
 
   /**
@@ -325,7 +330,7 @@ export class Machines implements HostOwner {
       address: simulatedAddress(node),
       life,
       peers: others.map((other) => ({ node: other, address: simulatedAddress(other) })),
-      settings: adapter.settings(cluster, pid - lastPid <= cluster.nodes.length),
+      settings: adapter.settings(cluster, pid - lastPid <= cluster.nodes.length, this.zones.of(node)),
       clockStore: clockStoreOf(cluster.clocks),
       seed: streams.seedOf(`core ${node} ${life}`),
       rare,

@@ -21,6 +21,7 @@ import { disagreement } from "../node/agreement.ts";
 import type { SimulatedHost } from "./host.ts";
 import type { Streams } from "./streams.ts";
 import type { VirtualTime } from "./virtual-time.ts";
+import type { Zones } from "../lab/zones.ts";
 
 interface Sent {
   readonly host: SimulatedHost;
@@ -32,6 +33,7 @@ export interface NetworkOptions {
   readonly streams: Streams;
   /** The initial settings of every link. */
   readonly settings: LinkFaults;
+  readonly zones: Pick<Zones, "latencyBetween">;
   /** The process that runs on the node now. */
   readonly running: (node: NodeId) => SimulatedHost | undefined;
   /** See `NodeKind.hasReliableLinks`. */
@@ -59,6 +61,7 @@ class SimulatedLink extends Link<Sent> {
   /** True when the sender knows which node answers at this address. */
   isNamed = false;
   readonly #time: VirtualTime;
+  readonly #zones: NetworkOptions["zones"];
 
   constructor(network: SimulatedNetwork, from: NodeId, to: NodeId, options: NetworkOptions) {
     super(options.settings, options.streams.open(`network ${from}>${to}`));
@@ -66,6 +69,7 @@ class SimulatedLink extends Link<Sent> {
     this.from = from;
     this.to = to;
     this.#time = options.time;
+    this.#zones = options.zones;
     this.isReliable = options.isReliable ?? false;
   }
 
@@ -75,6 +79,10 @@ class SimulatedLink extends Link<Sent> {
 
   protected override restingLatencyUs(): number {
     return restingUs + Math.floor(this.random() * (restingUs / 10));
+  }
+
+  protected override distanceMs(): number {
+    return this.#zones.latencyBetween(this.from, this.to);
   }
 
   protected override carry(sent: Sent, arrivalUs: number): void {

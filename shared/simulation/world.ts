@@ -154,7 +154,8 @@ export class World implements WorldParts {
     const settings = { ...restingLink, ...withoutAbsent(options.network ?? {}) };
     const rules = new RuleTable();
     const isReliable = adapter.kind.hasReliableLinks?.(adapter.settings(cluster, true)) ?? false;
-    this.network = new SimulatedNetwork({ time, streams, settings, running, isReliable, hand });
+    const { zones } = this.machines;
+    this.network = new SimulatedNetwork({ time, zones, streams, settings, running, isReliable, hand });
     this.links = new LinkTable(settings, {
       nodes: cluster.nodes,
       onSet: (from, to, faults) => this.network.link(from as NodeId, to as NodeId).change(faults),
@@ -163,6 +164,7 @@ export class World implements WorldParts {
     this.networkFaults = new Network({
       links: this.links,
       rules,
+      zones,
       recorder: { lab: (name, detail) => this.lab(name, detail as Detail) },
       supervisor: {
         get: (node) => this.machines.get(node as NodeId),
@@ -201,19 +203,22 @@ export class World implements WorldParts {
     const { name, cluster, network, scenario } = this.#options;
     const { nodes } = cluster;
     const storage = withoutAbsent({ sync: cluster.storage?.sync, recovery: cluster.storage?.recovery });
+    const { zones } = this.machines;
+    for (const node of nodes) this.machines.add(node);
     this.lab("cluster", {
       name,
       ...this.#adapter.describe(cluster),
+      ...zones.shown,
       ...(Object.keys(storage).length > 0 && { storage }),
       // Readers know by this field that the store's requests have their options.
       ...(this.#options.tracesOptions === true && cluster.kind === undefined && { clockStore: "sqlite" }),
       ...(this.#options.lab && { clockStore: "sqlite", simulated: true }),
     });
     for (const node of nodes) {
-      this.machines.add(node);
       this.lab("node-added", {
         node,
         address: simulatedAddress(node),
+        ...zones.fieldOf(node),
         outcomes: "all",
         ...(node === nodes[0] && scenario && { scenario }),
       });

@@ -30,6 +30,7 @@ export const conditionEvents = [
   "load",
   "load-skipped",
   "capacity",
+  "zone-latency",
 ] as const;
 
 export const setsConditions = (event: TraceEvent): boolean =>
@@ -80,6 +81,15 @@ function describeScenarioLoad({ load, requests }: ScenarioConditions): string[] 
   return [`load of ${load.rate} ops/s${clients} for ${duration(load.ms)}${options && ` (${options})`}`];
 }
 
+function describeZones({ zones = [], zoneAware, zoneLatencyMs = 0 }: DetailOf<"cluster">): string[] {
+  if (zones.length === 0) return [];
+  return [
+    counted(zones.length, "zone"),
+    ...(zoneLatencyMs > 0 ? [`${duration(zoneLatencyMs)} between zones`] : []),
+    ...(zoneAware === false ? ["zone-aware placement off"] : []),
+  ];
+}
+
 /** What holds after the events that it has taken. */
 class InForce {
   #cluster = defaultCluster;
@@ -103,6 +113,7 @@ class InForce {
     else if (name === "pace") this.#isSlow = detail.pace === "slow";
     else if (name === "hand-mode") this.#isByHand = detail.on === true;
     else if (name === "load") this.#load = detail;
+    else if (name === "zone-latency") this.#setup = { ...this.#setup, zoneLatencyMs: detail.ms ?? 0 };
     else if (name === "capacity") this.#capacity = capacityIn(detail);
   }
 
@@ -118,6 +129,7 @@ class InForce {
           }),
       headline,
       setting: [
+        ...describeZones(this.#setup),
         ...this.#clientWords(),
         ...(this.#capacity === null ? [] : [describeCapacity(this.#capacity)]),
         ...this.#storageWords(),

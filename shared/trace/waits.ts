@@ -80,6 +80,7 @@ const noActs: ReadonlySet<string> = new Set([
   "effect",
   "load",
   "capacity",
+  "zone-latency",
   ...labNotes,
   "node-added",
   ...processReports,

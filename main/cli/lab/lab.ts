@@ -25,7 +25,12 @@ import { joinParamsOf } from "../../lab/joined/flags.ts";
 import { type Lab, openLab } from "../../lab/lab.ts";
 import { type CallLab, openFiles } from "../../sessions/open-files.ts";
 import { kinds } from "../../../shared/kinds/cores.ts";
-import { nodeNamesFlagSchema, settingsFlagSchema } from "../../../shared/lab/flags.ts";
+import {
+  nodeNamesFlagSchema,
+  settingsFlagSchema,
+  zoneLatencyFlagSchema,
+  zonesFlagSchema,
+} from "../../../shared/lab/flags.ts";
 import { usualLoad } from "../../../shared/lab/pacer.ts";
 import { studio } from "../../studio/studio.ts";
 import { isClosedToBrowsers } from "../../lab/processes/closed-ports.ts";
@@ -58,6 +63,8 @@ interface LabOptions extends StorageSettings, CredentialFlags {
   /** Undefined unless it was typed, because only the store takes it. */
   preset: (typeof presets)[number] | undefined;
   consistency: string;
+  zones?: string[];
+  zoneLatency?: number;
   dataDir: string;
   port?: number;
   listen?: ListenAddress;
@@ -118,7 +125,7 @@ export function labCommand(version: string): Command {
   return lab
     .argument(
       "[files...]",
-      "an algorithm to run, or recordings or run folders to open; opening these starts no cluster, unless --nodes, --kind, --system, --settings, --preset, --consistency, --resume or --join is given",
+      "an algorithm to run, or recordings or run folders to open; opening these starts no cluster, unless --nodes, --kind, --system, --settings, --preset, --consistency, --zones, --resume or --join is given",
       (text, before?: string[]) => [...(before ?? []), namesFiles() ? fileArgument(text) : text],
     )
     .option(
@@ -148,12 +155,35 @@ export function labCommand(version: string): Command {
         "eventual",
       ),
     )
+    .option(
+      "--zones <names>",
+      "availability zones like eu-a,eu-b,eu-c, which get the nodes in turn",
+      parsed(
+        (text) => zonesFlagSchema.safeParse(text).data ?? null,
+        "names of letters, digits, dots, dashes or underscores, like eu-a,eu-b,eu-c",
+      ),
+    )
+    .option(
+      "--zone-latency <ms>",
+      "one-way latency between nodes of different zones (default: 0)",
+      parsed((text) => zoneLatencyFlagSchema.safeParse(text).data ?? null, "0 to 1000 milliseconds, like 2"),
+    )
     .option("--data-dir <dir>", "where clusters and recordings are kept", defaultDataDir())
     .addOption(
       new Option(
         "--resume [cluster]",
         "resume the last cluster, or the named one, with its nodes, data and settings; real servers start with empty data directories",
-      ).conflicts(["nodes", "kind", "settings", "preset", "consistency", "clockStore", ...storageNames]),
+      ).conflicts([
+        "nodes",
+        "kind",
+        "settings",
+        "preset",
+        "consistency",
+        "zones",
+        "zoneLatency",
+        "clockStore",
+        ...storageNames,
+      ]),
     )
     .addOption(allowCodeOption("a resumed cluster"))
     .addOption(
@@ -400,6 +430,8 @@ function startingFlags(flags: LabFlags): string[] {
     ...(flags.settings === undefined ? [] : [`--settings=${JSON.stringify(flags.settings)}`]),
     ...(flags.preset === undefined ? [] : [`--preset=${flags.preset}`]),
     `--consistency=${flags.consistency}`,
+    ...(flags.zones === undefined ? [] : [`--zones=${flags.zones.join(",")}`]),
+    ...(flags.zoneLatency === undefined ? [] : [`--zone-latency=${flags.zoneLatency}`]),
   ];
   return [
     ...(flags.hasCluster ? cluster : []),
@@ -440,6 +472,8 @@ async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
     preset: flags.preset,
     clientsAt: flags.clientsAt,
     consistency: flags.consistency,
+    zones: flags.zones,
+    zoneLatencyMs: flags.zoneLatency,
     autoCleanup: flags.open,
     pace: paceOf(flags),
     opsPerSecond: loadOf(flags),

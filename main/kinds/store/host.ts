@@ -10,6 +10,7 @@ export const storeHost: KindHost = {
   },
   recordFormat(settings) {
     if (settings.kind !== undefined) return 1;
+    if (settings.zones !== undefined) return 7;
     if (settings.replication.raft?.elections !== undefined) return 6;
     return "autoCleanup" in settings.replication ? 5 : 1;
   },

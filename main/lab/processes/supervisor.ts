@@ -15,6 +15,7 @@ import { storageDefaults, type StorageSettings } from "../../../shared/contract/
 import { asNodeId } from "../../../shared/ids.ts";
 import type { Capacity } from "../../../shared/node/request-queue.ts";
 import { nodeIn } from "../../../shared/lab/node-checks.ts";
+import { Zones } from "../../../shared/lab/zones.ts";
 import type { LabToNode, NodeToLab } from "../../worker/control.ts";
 import type { Roster } from "../roster.ts";
 import { Guard } from "./guard.ts";
@@ -25,7 +26,7 @@ import { problemOfFolders } from "../../files/folder-names.ts";
 import type { Recorder } from "../../sessions/recorder.ts";
 import type { RuleTable } from "../../../shared/lab/network/rule-table.ts";
 import type { NodeStorageLocation } from "../disks/storage-files.ts";
-import { type NodeBackend, type NodeContact, type NodeExit, type NodeSetup, starterOf } from "../backend.ts";
+import { type NodeBackend, type NodeContact, type NodeExit, starterOf } from "../backend.ts";
 
 export interface ClusterSettings {
   readonly name: string;
@@ -74,6 +75,7 @@ interface Wall {
 export const newSecret = () => randomBytes(24).toString("base64url");
 
 export class Supervisor implements NodeOwner {
+  readonly zones: Zones;
   readonly #options: SupervisorOptions;
   readonly #nodes = new Map<string, ManagedNode>();
   /** Ports of the nodes, kept while they are down. */
@@ -95,6 +97,7 @@ export class Supervisor implements NodeOwner {
 
   constructor(options: SupervisorOptions) {
     this.#options = options;
+    this.zones = new Zones(options.backend.kind.zones);
     this.#guard =
       options.backend.source.role === "starter" ? new Guard(options.settings.scratch ?? null) : null;
     this.#secret = options.settings.secret ?? newSecret();
@@ -129,7 +132,7 @@ export class Supervisor implements NodeOwner {
   }
 
   /** Adds new nodes, with these names or this many, without starting them. */
-  async addNodes(wanted: number | readonly string[]): Promise<ManagedNode[]> {
+  async addNodes(wanted: number | readonly string[], zone?: string): Promise<ManagedNode[]> {
     const names =
       typeof wanted === "number"
         ? Array.from({ length: wanted }, () => `node-${(this.#number += 1)}`)
@@ -142,23 +145,25 @@ export class Supervisor implements NodeOwner {
     const { clockStore } = this.#options.settings;
     const storage = { ...storageDefaults, ...this.#options.settings.storage };
     return this.#add(
-      names.map((id) => ({ id, clockStore, storage })),
+      names.map((id) => ({ id, zone, clockStore, storage })),
       ports,
     );
   }
 
   /** Adds the nodes of an earlier lab, on their old ports if those are free. */
-  async restoreNodes({ nodes, removed, lastNumber }: Roster): Promise<ManagedNode[]> {
+  async restoreNodes({ nodes, removed, lastNumber, zoneLatencyMs = 0 }: Roster): Promise<ManagedNode[]> {
+    this.zones.latencyMs = zoneLatencyMs;
     this.#number = lastNumber;
     this.#removed = removed;
     return this.#add(nodes, await reservePortsAgain(nodes.map(({ port }) => port)));
   }
 
   #add(
-    wanted: readonly Pick<NodeSetup, "id" | "clockStore" | "storage">[],
+    wanted: readonly Omit<Roster["nodes"][number], "port">[],
     ports: readonly ReservedPort[],
   ): ManagedNode[] {
-    const added = wanted.map(({ id, clockStore, storage }, index) => {
+    const added = wanted.map(({ id, zone, clockStore, storage }, index) => {
+      this.zones.add(id, zone);
       const { port } = ports[index]!;
       this.#ports.set(id, ports[index]!);
       const dataDir = this.#options.dataDirOf(id);
@@ -170,7 +175,8 @@ export class Supervisor implements NodeOwner {
   }
 
   /** Adds a node that something else has started. It is unreachable until `connect`. */
-  addFound(id: string, address: string): void {
+  addFound(id: string, address: string, zone?: string): void {
+    this.zones.add(id, zone);
     const { clockStore, storage } = this.#options.settings;
     const setup = { id, port: 0, dataDir: "", clockStore, storage: { ...storageDefaults, ...storage } };
     const node = new ManagedNode(setup, this);
@@ -183,6 +189,7 @@ export class Supervisor implements NodeOwner {
   /** The node gets the faults that were set while it was away. */
   connect(id: string, contact: NodeContact): void {
     const node = this.get(id);
+    this.zones.add(id, contact.zone);
     node.connect(contact);
     this.onSpawned(node);
   }
@@ -191,6 +198,7 @@ export class Supervisor implements NodeOwner {
     this.#removed = [...new Set([...this.#removed, id])];
     this.#nodes.delete(id);
     this.#walls.delete(id);
+    this.zones.forget(id);
     this.#ports.get(id)?.release();
     this.#ports.delete(id);
     this.#nodesChanged();
@@ -244,6 +252,7 @@ export class Supervisor implements NodeOwner {
     this.#reportRoster();
     const launch = {
       node,
+      zone: this.zones.of(node.id),
       diskFaults: node.lastingFaults,
       peers: this.all().filter((other) => other !== node),
       cluster: this.#options.settings.name,
@@ -286,6 +295,11 @@ export class Supervisor implements NodeOwner {
     this.#capacity = capacity;
     this.sendToAll({ kind: "capacity", capacity });
     return this.fence();
+  }
+
+  setZoneLatency(ms: number): void {
+    this.zones.latencyMs = ms;
+    this.#reportRoster();
   }
 
   /** Resolves when all earlier messages to the running nodes are in force. A paused node gets them when it goes on. */
@@ -371,8 +385,20 @@ export class Supervisor implements NodeOwner {
   }
 
   #reportRoster(): void {
-    const nodes = this.all().map(({ id, port, clockStore, storage }) => ({ id, port, clockStore, storage }));
-    const roster: Roster = { nodes, removed: [...this.#removed], lastNumber: this.#number };
+    const nodes = this.all().map(({ id, port, clockStore, storage }) => ({
+      id,
+      port,
+      ...this.zones.fieldOf(id),
+      clockStore,
+      storage,
+    }));
+    const { latencyMs: zoneLatencyMs } = this.zones;
+    const roster: Roster = {
+      nodes,
+      removed: [...this.#removed],
+      lastNumber: this.#number,
+      ...(zoneLatencyMs > 0 && { zoneLatencyMs }),
+    };
     const text = JSON.stringify(roster);
     if (text === this.#roster) return;
     this.#roster = text;

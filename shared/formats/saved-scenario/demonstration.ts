@@ -202,7 +202,7 @@ function endingHeld({ timed, events }: Parts, end: number): TimedStep[] {
 /** A scenario has only the cut links of a partition, and the title of its step tells its kind. */
 function partitionIn(events: readonly RecordedEvent[]): PartitionRequest | null {
   const last = events.findLast((event) => isLab(event, "partition", "heal", "link"));
-  if (last?.name !== "partition") return null;
+  if (last?.name !== "partition" || fieldOf(last, "zone") !== undefined) return null;
   const { kind, groups } = detailOf(last, "partition");
   const params = { kind, ...(kind !== "majorities-ring" && { groups }) };
   return parsedOrRefused(commandSchemas["partition.make"], params, "a recorded partition");
@@ -243,9 +243,24 @@ function callOf({ name: op, value: written }: DataAction, { detail }: Request): 
 
 /** A recording may come from anywhere, so it does not choose a folder to write into. */
 function clusterOf(cluster: Scenario["cluster"], clockStore: string | undefined): Repetition["cluster"] {
-  const { kind, settings, nodes, preset, n, r, w, replication } = cluster;
+  const {
+    kind,
+    settings,
+    nodes,
+    preset,
+    n,
+    r,
+    w,
+    replication,
+    zones,
+    zoneAware,
+    zoneLatency: zoneLatencyMs,
+  } = cluster;
   const { clocks: _, logDir: __, ...storage } = cluster.storage ?? {};
-  const ofKind = kind === undefined ? { preset, n, r, w, replication } : { kind, settings };
+  const ofKind =
+    kind === undefined
+      ? { preset, n, r, w, replication, zones, zoneAware, zoneLatencyMs }
+      : { kind, settings };
   const params = withoutAbsent({ ...ofKind, clockStore, storage, load: 0 });
   return {
     ...parsedOrRefused(commandSchemas["cluster.new"], params, "the recorded cluster"),

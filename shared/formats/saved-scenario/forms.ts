@@ -11,6 +11,7 @@ import { differ, type Requests } from "./requests.ts";
 import { timetable } from "./timetable.ts";
 import type { KindSaving, TimedStep } from "./types.ts";
 import { type Paced, paced } from "./waits.ts";
+import { zonesIn } from "../../trace/zones.ts";
 
 export interface Parts {
   readonly name: string;
@@ -32,8 +33,11 @@ export function shortForm(parts: Parts, isPatient: boolean): Scenario {
   );
   const { steps, end, watch, endsSettled } = waitsOf({ ...parts, timed }, isPatient);
   // In a partition every node is dead for some other one. That is worth a line only when nothing else was seen.
-  const hit = steps.flatMap((step) => step.do).filter(({ name }) => name === "kill" || name === "pause");
-  const isHit = (node: string) => hit.length + keys.size === 0 || hit.some(({ value }) => value === node);
+  const zones = zonesIn(events);
+  const hit = steps.flatMap((step) => step.do).filter(({ name }) => /^(kill|pause)(-zone)?$/.test(name));
+  const isHit = (node: string) =>
+    hit.length + keys.size === 0 ||
+    hit.some(({ name, value }) => value === (name.endsWith("-zone") ? zones.get(node) : node));
   const expect = [
     ...outcomesOf({ ...parts, timed }, watch),
     ...deathsSeen(events, isHit),

@@ -90,7 +90,7 @@ class PlayedNetwork {
   }
 
   /** False when groups cannot describe the cut, as with a one-way partition. */
-  #partition({ kind, groups: sides, cut }: ModelPartition): Action[] | false {
+  #partition({ kind, groups: sides, cut, zone }: ModelPartition): Action[] | false {
     const groups = sides.map((side) => side.filter((node) => this.#nodes.includes(node)));
     const apart = this.#pairs.filter(
       (pair) => !groups.some((side) => pair.every((node) => side.includes(node))),
@@ -100,6 +100,7 @@ class PlayedNetwork {
     for (const link of this.#cut) this.#change(link, { blocked: false });
     for (const link of cut) this.#change(link, { blocked: true });
     this.#cut = cut;
+    if (zone !== undefined) return [{ name: "isolate-zone", value: zone }];
     const [alone, ...others] = groups[0]!;
     const partial = groups.flat().length > this.#nodes.length;
     if (kind === "isolate" && others.length === 0 && groups.length === 2 && !partial)

@@ -1,5 +1,6 @@
 /** Turns the lab's events about processes and disks into steps. */
 import { isActOnNode } from "../../faults/table.ts";
+import { partNameOf, partsOfZoneFault } from "../../faults/zone.ts";
 import { withoutAbsent } from "../../fields.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import { capacityIn } from "../../overload/capacity.ts";
@@ -9,6 +10,7 @@ import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { hasEndedProcess } from "../../trace/faults/same-command.ts";
 import type { TimedStep, Warn } from "./types.ts";
 import { exitOf, type ProcessExit } from "../../trace/faults/processes.ts";
+import { zoneToldBy } from "../../trace/zones.ts";
 
 type DiskChange = Omit<Extract<Action, { readonly name: "disk" }>["value"], "node">;
 
@@ -33,6 +35,9 @@ class NodeReader {
   readonly steps = new Set<TimedStep>();
   readonly #machines = new Map<NodeId, Machine>();
   readonly #warn: Warn;
+  readonly #zones = new Map<string, string>();
+  /** The events that the step of an act on a zone stands for, until they come. */
+  readonly #zoneParts = new Set<string>();
 
   constructor(warn: Warn) {
     this.#warn = warn;
@@ -43,10 +48,16 @@ class NodeReader {
     const { name, detail } = typed(event);
     const node = fieldOf(event, "node") as NodeId;
     const machine = this.#machines.get(node);
+    const told = zoneToldBy(event);
+    if (told !== null) this.#zones.set(...told);
     if (name === "cluster") for (const each of detail.nodes ?? []) this.#add(each as NodeId);
     else if (name === "note") this.#step(at, { name, value: detail.text ?? name });
     else if (name === "capacity") this.#step(at, { name, value: capacityIn(detail) ?? "off" });
-    else if (machine !== undefined) this.#seeOf(node, machine, event);
+    else if (name === "zone-latency") this.#step(at, { name, value: detail.ms ?? 0 });
+    else if (name === "zone-fault") this.#hitZone(event, detail);
+    else if (this.#zoneParts.delete(partNameOf(event))) {
+      if (name === "restart") this.#add(node);
+    } else if (machine !== undefined) this.#seeOf(node, machine, event);
     else if (name === "node-added") {
       this.#add(node);
       this.#step(at, { name: "add", value: node });
@@ -56,6 +67,14 @@ class NodeReader {
   /** A node that is down for a request or a delivery must not vanish into a quick restart. */
   keepEndings(): void {
     for (const each of this.#machines.values()) if (each.exitedAt !== null) each.ending = [];
+  }
+
+  /** An act that has left out a node of its zone becomes one step for each node. */
+  #hitZone(event: RecordedEvent, { act, zone, nodes = [] }: DetailOf<"zone-fault">): void {
+    const all = [...this.#machines.keys()].filter((node) => this.#zones.get(node) === zone);
+    if (act === undefined || zone === undefined || all.length !== nodes.length) return;
+    this.#step(event.at, { name: `${act}-zone`, value: zone });
+    for (const part of partsOfZoneFault(event)) this.#zoneParts.add(part);
   }
 
   #seeOf(node: NodeId, machine: Machine, event: RecordedEvent) {

@@ -39,6 +39,7 @@ import { hasInterruption } from "./timetable.ts";
 import { closest, steady, type Trial } from "./trial.ts";
 import type { KindSaving, Warn } from "./types.ts";
 import { isExit, isUnexpectedExit, processReports } from "../../trace/faults/processes.ts";
+import { zonesIn } from "../../trace/zones.ts";
 
 export interface SavedScenario {
   /** The YAML file. */
@@ -60,7 +61,9 @@ const notesMax = 5;
 const knownActs: ReadonlySet<string> = new Set(
   `cluster load capacity pace note node-added node-removed restart ${processReports.join(" ")}
   disk disk-copy clock old-disk damage link partition heal rule end-rule call connected lease-ended property-broken
-  hand-mode hand-choice hand-all hand-pass hand-passed stood-still ${labNotes.join(" ")}`.split(/\s+/),
+  zone-fault zone-latency hand-mode hand-choice hand-all hand-pass hand-passed stood-still ${labNotes.join(" ")}`.split(
+    /\s+/,
+  ),
 );
 const ofTimes =
   "The steps keep their times, because outcomes depend on them. Another seed, or real processes, may give other outcomes.";
@@ -84,7 +87,6 @@ export function sessionParts(
 } {
   const saving = savingOf(detailOf(hand.cluster, "cluster"));
   if (saving.refusal !== undefined) throw badInput(saving.refusal);
-  const cluster = clusterOf(hand, saving);
   const notes: string[] = [];
   const actNotes: string[] = [];
   const warn: Warn = (sentence, at) => {
@@ -92,6 +94,7 @@ export function sessionParts(
     notes.push(note);
     if (at !== undefined) actNotes.push(note);
   };
+  const cluster = clusterOf(hand, saving, wish);
   const events = chosenEvents(hand, wish, warn);
   const requests = requestsOf(events, retriedRequests(events));
   warnOfClients(events, requests.all, warn);
@@ -169,7 +172,11 @@ function nothingToSave(hand: HandEvents, leftOut: string | undefined, request: s
   );
 }
 
-function clusterOf({ cluster: event, kept }: HandEvents, { kind }: KindSaving): Scenario["cluster"] {
+function clusterOf(
+  { cluster: event, kept }: HandEvents,
+  { kind }: KindSaving,
+  { to = Infinity }: SaveWish,
+): Scenario["cluster"] {
   const {
     name,
     clockStore,
@@ -178,6 +185,9 @@ function clusterOf({ cluster: event, kept }: HandEvents, { kind }: KindSaving): 
     features: _,
     joined: __,
     algorithm: ___,
+    zones: ____,
+    zoneAware,
+    zoneLatencyMs,
     ...settings
   } = detailOf(event, "cluster");
   const chosen = Object.entries(storage ?? {});
@@ -187,6 +197,11 @@ function clusterOf({ cluster: event, kept }: HandEvents, { kind }: KindSaving): 
   });
   const { data: cluster } = scenarioSchema.shape.cluster.safeParse({
     ...settings,
+    ...zoneFields(
+      kept.filter(({ at }) => at - (event?.at ?? 0) <= to),
+      zoneAware,
+      zoneLatencyMs,
+    ),
     ...(kind !== undefined && { kind }),
     ...(clockStore === "memory" && { clocks: clockStore }),
     ...(Object.keys(stores).length > 0 && { storage: stores }),
@@ -202,6 +217,22 @@ function clusterOf({ cluster: event, kept }: HandEvents, { kind }: KindSaving): 
     );
   const { replication = {}, ...others } = cluster;
   return Object.keys(replication).length === 0 ? others : cluster;
+}
+
+/** The zones name the nodes that were added later too. */
+function zoneFields(
+  events: readonly RecordedEvent[],
+  isAware = true,
+  latencyMs = 0,
+): Partial<Scenario["cluster"]> {
+  const told = zonesIn(events);
+  if (told.size === 0) return {};
+  const byZone = Map.groupBy(told.keys(), (node) => told.get(node)!);
+  return {
+    zones: Object.fromEntries(byZone),
+    ...(!isAware && { zoneAware: false }),
+    ...(latencyMs > 0 && { zoneLatency: latencyMs }),
+  };
 }
 
 const keyOf = (event: RecordedEvent) =>

@@ -66,7 +66,7 @@ export function paced(
 
 /** A client has one request under way, so one that waits in the background must not be that of later steps. */
 export function ofOwnClient(action: Action, index: number): Action {
-  if (typeof action.value === "string" || !("as" in action.value) || "client" in action.value) return action;
+  if (typeof action.value !== "object" || !("as" in action.value) || "client" in action.value) return action;
   return { ...action, value: { ...action.value, client: `client-${index + 1}` } } as Action;
 }
 
@@ -104,7 +104,7 @@ class Pauses {
     this.#events = events;
     this.#options = options;
     this.#hints = isPatient ? [] : hintWaits(events, options.keys);
-    this.#watch = new ClusterWatch(cluster.nodes, watchOf({ ...cluster, gossip: true }));
+    this.#watch = new ClusterWatch(cluster, watchOf({ ...cluster, gossip: true }));
     this.#watch.kind.start([{ settled: true }]);
     this.#noticeMs = Math.round(noticeProbes * probeMs) * (isPatient ? 2 : 1);
   }

@@ -19,7 +19,7 @@ export interface LinkFaults extends LinkSettings {
 
 export type LossReason = "blocked" | "loss" | "rule";
 
-/** Travel time of messages in slow motion, in milliseconds, by receiver. */
+/** Travel time of messages in slow motion and between zones, in milliseconds, by receiver. */
 export interface Travel {
   readonly to: Readonly<Record<string, number>>;
   /** For receivers that are not named. */
@@ -58,6 +58,11 @@ export abstract class Link<Item> {
   protected abstract cut(): void;
   /** `rule`: the name of the message rule that dropped it, if that has one. */
   protected abstract lost(item: Item, reason: LossReason, rule: string | null): void;
+
+  /** Extra latency between zones, where `travelMs` does not include it. It is not a fault either. */
+  protected distanceMs(): number {
+    return 0;
+  }
 
   get settings(): LinkFaults {
     return this.#settings;
@@ -131,7 +136,7 @@ export abstract class Link<Item> {
   }
 
   #travel(item: Item, delayUs: number): void {
-    const latencyUs = this.drawLatencyUs() + microseconds(this.travelMs);
+    const latencyUs = this.drawLatencyUs() + microseconds(this.travelMs + this.distanceMs());
     const arrivalUs = this.nowUs() + latencyUs + delayUs;
     if (this.#settings.latency !== null) this.counts.delayed += 1;
     if (this.#happens(this.#settings.reorder)) {

@@ -5,22 +5,14 @@ import type { Handlers } from "../../contract/handlers.ts";
 import { connectionFaults } from "../../faults/connections.ts";
 import { withoutAbsent } from "../../fields.ts";
 import type { LabCluster } from "../cluster.ts";
-import type { ConnectionAction } from "./network.ts";
+import type { ConnectionAction, Network } from "./network.ts";
 
 export function networkHandlers(cluster: () => LabCluster) {
   return {
     "link.set": ({ from, to, settings }) => setLinks(cluster(), [{ from, to }], settings),
     "links.set": ({ links, settings }) => setLinks(cluster(), links, settings),
     ...connectionHandlers(cluster),
-    "partition.make": (params) => {
-      const { network, undo } = cluster();
-      const isFirst = network.partition === null;
-      const act = network.undoable(() => network.makePartition(params));
-      const texts = isFirst
-        ? { label: "Heal the partition", now: "the partition is healed" }
-        : { label: "Restore the previous partition", now: "the previous partition is restored" };
-      if (act !== null) undo.push({ ...texts, ...act });
-    },
+    "partition.make": (params) => partitionWithUndo(cluster(), (network) => network.makePartition(params)),
     "partition.heal": ({ all }) => {
       const { network, undo } = cluster();
       const act = network.undoable(() => network.heal(all ?? false));
@@ -34,6 +26,15 @@ export function networkHandlers(cluster: () => LabCluster) {
       network.endRule(name);
     },
   } satisfies Partial<Handlers>;
+}
+
+export function partitionWithUndo({ network, undo }: LabCluster, make: (network: Network) => void): void {
+  const isFirst = network.partition === null;
+  const act = network.undoable(() => make(network));
+  const texts = isFirst
+    ? { label: "Heal the partition", now: "the partition is healed" }
+    : { label: "Restore the previous partition", now: "the previous partition is restored" };
+  if (act !== null) undo.push({ ...texts, ...act });
 }
 
 type ConnectionCommand = (typeof connectionFaults)[ConnectionAction["name"]]["commands"][0];

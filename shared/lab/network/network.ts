@@ -11,13 +11,16 @@ import { withoutAbsent } from "../../fields.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import type { LabRecorder } from "../types.ts";
 import type { Undoable } from "../undo.ts";
+import type { Zones } from "../zones.ts";
 import type { LinkSnapshot, LinkTable } from "./link-table.ts";
 import type { LinkFaults } from "./link.ts";
 import { orderedPairs, pairName, type PartitionRequest, planPartition } from "./partition.ts";
 import type { RuleTable } from "./rule-table.ts";
 
 export type ConnectionAction = ActionOf<keyof typeof connectionFaults>;
-export type NetworkAction = ActionOf<Exclude<keyof typeof networkFaults, "flap">> | ConnectionAction;
+export type NetworkAction =
+  | ActionOf<Exclude<keyof typeof networkFaults, "flap"> | "isolate-zone">
+  | ConnectionAction;
 
 /** The nodes, which follow the tables from the moment at which they are sent to them. */
 interface Senders {
@@ -41,6 +44,7 @@ export interface NetworkParts {
   readonly proxies?: Proxies | undefined;
   readonly links: LinkTable;
   readonly rules: RuleTable;
+  readonly zones: Zones;
   readonly recorder: LabRecorder;
   readonly supervisor: Senders;
   readonly onChange?: () => void;
@@ -49,16 +53,18 @@ export interface NetworkParts {
 export class Network {
   readonly #links: LinkTable;
   readonly #rules: RuleTable;
+  readonly #zones: Zones;
   readonly #recorder: LabRecorder;
   readonly #supervisor: Senders;
   readonly #onChange: (() => void) | undefined;
   readonly #proxies: Proxies | undefined;
   #partitions = 0;
 
-  constructor({ links, rules, recorder, supervisor, onChange, proxies }: NetworkParts) {
+  constructor({ links, rules, zones, recorder, supervisor, onChange, proxies }: NetworkParts) {
     this.#proxies = proxies;
     this.#links = links;
     this.#rules = rules;
+    this.#zones = zones;
     this.#recorder = recorder;
     this.#supervisor = supervisor;
     this.#onChange = onChange;
@@ -79,6 +85,8 @@ export class Network {
         return this.makePartition({ kind: "custom", groups: value.groups });
       case "isolate":
         return this.makePartition({ kind: "isolate", node: value });
+      case "isolate-zone":
+        return this.isolateZone(value);
       case "heal":
         return this.heal(value === "all");
       case "cut":
@@ -178,8 +186,18 @@ export class Network {
     this.#supervisor.sendRules();
   }
 
+  isolateZone(zone: string): void {
+    const nodes = this.#zones.nodesIn(zone);
+    if (nodes.length === this.#links.nodes.length)
+      throw new LabError(
+        "wrong_state",
+        `All nodes are in zone ${zone}, so there is nothing to cut it off from.`,
+      );
+    this.makePartition({ kind: "custom", groups: [nodes] }, zone);
+  }
+
   /** There is one partition at a time, and a new one replaces it. */
-  makePartition(request: PartitionRequest): void {
+  makePartition(request: PartitionRequest, zone?: string): void {
     const plan = planPartition(this.#links.nodes, request);
     const before = this.#links.partition;
     if (before !== null) this.#recorder.lab("heal", { id: before.id });
@@ -188,6 +206,7 @@ export class Network {
       kind: request.kind,
       groups: plan.groups.map((group) => [...group]),
       cut: [...plan.cut],
+      ...(zone !== undefined && { zone }),
     };
     this.#recorder.lab("partition", partition);
     this.#links.makePartition(partition);

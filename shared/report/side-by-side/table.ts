@@ -139,15 +139,15 @@ function describeFault({ found, partners = [] }: MatchedFault): string {
 
 function faultSection(fault: MatchedFault, whole: Samples): Section {
   const { samples, found } = fault;
-  const { sides } = found[0]!;
+  const { sides, zones } = found[0]!;
   const unavailable = found.flatMap((each) => each.unavailable);
   const isAside = ({ state, nodes, remark }: NodeGroup) =>
     state === "running" && remark !== "while running" && sides.length === 1 && !sides[0]!.includes(nodes[0]!);
-  const groups = groupsOf(samples.flat(), sides, unavailable).sort(
+  const groups = groupsOf(samples.flat(), sides, unavailable, zones).sort(
     (a, b) => Number(isAside(a)) - Number(isAside(b)),
   );
   const nameOf = (group: NodeGroup) =>
-    groupLabel(group, isAside(group) && groups.length > 1 ? "the others" : undefined);
+    groupLabel(group, isAside(group) && groups.length > 1 && zones === undefined ? "the others" : undefined);
   const parts =
     groups.length > 1 && samples.flat().some(({ failed }) => failed > 0)
       ? groups.map((group) => shareRow(`failed at ${nameOf(group)}`, samples, (each) => countAt(each, group)))

@@ -107,6 +107,7 @@ function actionProblems(action: Action, path: Path, names: Names): Problem[] {
   const { name, value } = action;
   const own = [...path, name];
   // Every action on a node needs one that exists, except the one that adds it.
+  if (typeof value === "number") return [];
   if (typeof value === "string")
     return name !== "add" && isNodeSchema(actionSchemas[name]) ? names.unknownNodes([value], own) : [];
   return [

@@ -36,7 +36,7 @@ export class Acts implements Performer {
   readonly snapshots = new Map<string, readonly NodeView[]>();
   readonly timers: Timers;
   readonly planClock: PlanClock;
-  /** True once the lab has done anything but write a note, or change the pace or the capacity. */
+  /** True once the lab has done anything but write a note, or change the pace, the capacity or the latency between zones. */
   hasHadFaults = false;
   /** True while the nodes have a capacity. */
   isLimited = false;
@@ -186,7 +186,7 @@ export class Acts implements Performer {
 
   #fault(action: FaultAction, done: Done): void {
     const { timers, cluster } = this.#options;
-    this.hasHadFaults ||= action.name !== "note" && action.name !== "pace" && action.name !== "capacity";
+    this.hasHadFaults ||= !["note", "pace", "capacity", "zone-latency"].includes(action.name);
     if (action.name === "capacity") this.isLimited = action.value !== "off";
     cluster.begin(action);
     const id = this.#nextId();

@@ -9,6 +9,11 @@ import { labLane, type RecordedEvent, type TraceEvent } from "../../events/event
 import type { FaultAction } from "../run.types.ts";
 import type { KindWatch } from "./kind-watch.ts";
 import { fieldOf } from "../../events/typed.ts";
+import { restart } from "../../faults/process.ts";
+import { actsOnZone, zoneActs } from "../../faults/zone.ts";
+import { firstZones } from "../../faults/zone-layout.ts";
+import { zoneToldBy } from "../../trace/zones.ts";
+import type { Scenario } from "../schema.ts";
 
 export type NodeStatus = "running" | "paused" | "down";
 
@@ -33,10 +38,12 @@ export class ClusterWatch {
   readonly #status = new Map<NodeId, NodeStatus>();
   /** The nodes that the scenario has ended, or whose disks it has broken, since their last start. */
   readonly #mayBeDown = new Set<NodeId>();
+  readonly #zones: Map<string, string>;
   #isChanged = true;
 
   /** A run begins when all of these nodes run. */
-  constructor(nodes: readonly NodeId[], kind: KindWatch) {
+  constructor({ nodes, zones }: Pick<Scenario["cluster"], "nodes" | "zones">, kind: KindWatch) {
+    this.#zones = firstZones(zones, nodes);
     this.kind = kind;
     for (const node of nodes) this.#become(node, "running");
   }
@@ -66,7 +73,9 @@ export class ClusterWatch {
   }
 
   /** An action on a process was requested. */
-  begin({ name, value }: FaultAction): void {
+  begin(action: FaultAction): void {
+    for (const part of this.#partsOf(action)) this.begin(part);
+    const { name, value } = action;
     if (name === "kill" || name === "stop") this.#mayBeDown.add(value);
     else if (name === "disk") this.#mayBeDown.add(value.node);
     else if (name === "restart") this.#mayBeDown.delete(value.node);
@@ -77,7 +86,9 @@ export class ClusterWatch {
   }
 
   /** An action has taken effect. */
-  done({ name, value }: FaultAction): void {
+  done(action: FaultAction): void {
+    for (const part of this.#partsOf(action)) this.done(part);
+    const { name, value } = action;
     switch (name) {
       case "kill":
       case "stop":
@@ -108,7 +119,20 @@ export class ClusterWatch {
     if (event.node === labLane) this.#seeLab(event);
   }
 
+  /** What an action on a zone does to each node. None for any other action. */
+  #partsOf(action: FaultAction): FaultAction[] {
+    if (!actsOnZone(action)) return [];
+    const name = zoneActs[action.name];
+    const nodes =
+      name === "pause" ? this.in("running") : name === "resume" ? this.in("paused") : this.members;
+    return nodes
+      .filter((node) => this.#zones.get(node) === action.value)
+      .map((node) => (name === "restart" ? restart(node) : { name, value: node }));
+  }
+
   #seeLab(event: RecordedEvent): void {
+    const told = zoneToldBy(event);
+    if (told !== null) this.#zones.set(...told);
     const { name } = event;
     const node = fieldOf(event, "node") as NodeId | undefined;
     if (node === undefined) return;

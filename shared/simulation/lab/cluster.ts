@@ -15,6 +15,7 @@ import { ContextCheck } from "../../lab/contexts.ts";
 import { Tempo } from "../../lab/tempo.ts";
 import type { LabBackend, LabRecorder } from "../../lab/types.ts";
 import { UndoStack } from "../../lab/undo.ts";
+import type { Zones } from "../../lab/zones.ts";
 import { noRarePaths } from "../../buggify.ts";
 import { recorded } from "../recorded.ts";
 import { Streams } from "../streams.ts";
@@ -53,6 +54,7 @@ export class SimulatedCluster implements LabCluster {
   readonly disks: SimulatedFaults;
   readonly network: Network;
   readonly tempo: Tempo;
+  readonly zones: Zones;
   readonly hand: Hand | null;
   readonly backend: LabBackend;
   readonly undo = new UndoStack();
@@ -96,6 +98,7 @@ export class SimulatedCluster implements LabCluster {
     this.faults = this.disks = new SimulatedFaults(parts, settings.world.nodes.length);
     this.backend = settings.backend(parts);
     this.network = world.networkFaults;
+    this.zones = world.machines.zones;
     this.hand = world.liveHand?.hand ?? null;
     this.#pacer = new Pacer({
       timers: this.backend.kind.timers,
@@ -163,8 +166,8 @@ export class SimulatedCluster implements LabCluster {
     return {
       isSimulated: true,
       pace: tempo.pace,
-      cluster: { ...this.backend.kind.state, name: this.settings.name },
-      nodes: supervisor.all().map(({ state }) => state),
+      cluster: { ...this.backend.kind.state, ...this.zones.shown, name: this.settings.name },
+      nodes: supervisor.all().map(({ state }) => ({ ...state, ...this.zones.fieldOf(state.id) })),
       links: this.#world.links.list(),
       partition: this.network.partition,
       load: tempo.load,
@@ -175,6 +178,10 @@ export class SimulatedCluster implements LabCluster {
   }
 
   readonly notify: LabCluster["notify"] = (level, text) => this.#options.onNotice({ level, text });
+
+  async setZoneLatency(ms: number): Promise<void> {
+    this.#world.act({ name: "zone-latency", value: ms }, () => undefined);
+  }
 
   run<Result>(job: Job<Result>): Promise<Result> {
     return this.#waits.until((resolve, reject) => runJob(job, resolve, reject));

@@ -99,8 +99,9 @@ export class SimulatedFaults implements LabFaults {
     });
   }
 
-  async add(): Promise<string> {
+  async add({ zone }: { readonly zone?: string | undefined } = {}): Promise<string> {
     const node = nodeName((this.#number += 1));
+    this.#parts.world.machines.zones.choose(node, zone);
     const adding = this.#act({ name: "add", value: node });
     this.#parts.supervisor.nodesChanged();
     await Promise.all([adding, this.#inTurn(node, () => adding)]);

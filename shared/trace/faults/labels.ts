@@ -59,7 +59,11 @@ export function linksOf(fault: Fault): readonly string[] {
 export const concerns = (fault: Fault, node: string): boolean =>
   "node" in fault ? fault.node === node : linksOf(fault).some((link) => link.split(">").includes(node));
 
-function partitionLabel({ kind, groups, cut }: ModelPartition): string {
+function partitionLabel({ kind, groups, cut, zone }: ModelPartition): string {
+  if (zone !== undefined) {
+    const isWhole = cut.length >= 2 * (groups[0]?.length ?? 0) * (groups[1]?.length ?? 0);
+    return `zone ${zone} ${isWhole ? "" : "partly "}cut off`;
+  }
   if (kind === "majorities-ring") return "overlapping majorities";
   const sides = groups.filter((side) => side.length > 0);
   const [first = [], ...rest] = sides;
@@ -77,7 +81,8 @@ function partitionLabel({ kind, groups, cut }: ModelPartition): string {
 
 /** Names the sides of a partition in full, for a picture in which the lanes do not show them. */
 export function sidesLabel(partition: ModelPartition): string {
-  const { kind, groups } = partition;
+  const { kind, groups, zone } = partition;
+  if (zone !== undefined) return `zone ${zone} (${allNodesLabel(groups[0] ?? [])}) cut off`;
   if (kind === "majorities-ring" || kind === "one-way" || groups.length < 2) return partitionLabel(partition);
   const apart = smallerSide(groups);
   if (apart !== null) return `${allNodesLabel(apart)} cut off`;

@@ -58,8 +58,9 @@ export function partitionOf({
   kind = "custom",
   groups = [],
   cut = [],
+  zone,
 }: DetailOf<"partition">): ModelPartition {
-  return { id, kind, groups: groups as ModelPartition["groups"], cut };
+  return { id, kind, groups: groups as ModelPartition["groups"], cut, ...(zone !== undefined && { zone }) };
 }
 
 /** A setting that is off, zero or null has no effect. A link without any other settings leaves the table. */
@@ -107,4 +108,6 @@ export interface ModelPartition {
   readonly groups: readonly (readonly NodeId[])[];
   /** Ordered pairs "a>b". */
   readonly cut: readonly string[];
+  /** Present when it cuts off this zone, which is the first group. */
+  readonly zone?: string;
 }

@@ -17,6 +17,8 @@ export interface FaultPeriod extends TimeSpan {
   readonly title: string;
   /** The groups of nodes that it sets apart: the sides of a partition, or the node that it hits. */
   readonly sides: readonly (readonly string[])[];
+  /** The zone of each node at its beginning. Absent without zones. */
+  readonly zones?: Readonly<Record<string, string>>;
 }
 
 export interface Phases {
@@ -28,7 +30,7 @@ export interface Phases {
 }
 
 /** It is plain JSON. */
-export interface FaultImpact extends Pick<FaultPeriod, "sides">, Pick<Phases, "alongside"> {
+export interface FaultImpact extends Pick<FaultPeriod, "sides" | "zones">, Pick<Phases, "alongside"> {
   readonly before: Figures;
   readonly during: Figures;
   /** Both are null while the fault lasts. */

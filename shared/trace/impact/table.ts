@@ -61,7 +61,7 @@ export const describeAttempts = ({ requests, attempts = requests }: Figures): st
 /** Most anomalies have a row only if one was found, because not every kind of node is searched for them. */
 function rowsOf(
   columns: readonly Figures[],
-  { sides, unavailable, findsStaleReads = false }: FaultImpact,
+  { sides, zones, unavailable, findsStaleReads = false }: FaultImpact,
 ): TableRow[] {
   const row = (
     label: string,
@@ -75,7 +75,7 @@ function rowsOf(
   const badRow = (label: string, count: (each: Figures) => number) =>
     row(label, (each) => withCommas(count(each)), count);
   const isRetried = columns.some(hasRetries);
-  const found = columns.some(({ failed }) => failed > 0) ? groupsOf(columns, sides, unavailable) : [];
+  const found = columns.some(({ failed }) => failed > 0) ? groupsOf(columns, sides, unavailable, zones) : [];
   // A retried request has met several nodes, so the finer groups say little about it.
   const groups = found.filter(({ remark }) => !isRetried || remark !== "while running");
   const inDoubt = found.filter((group) => columns.some((each) => countAt(each, group).unknown > 0));

@@ -12,6 +12,8 @@ import { linkOf, partitionOf } from "../faults/network.ts";
 import { type DetailOf, detailOf, fieldOf, typed } from "../../events/typed.ts";
 import type { RowKind } from "./types.ts";
 import { exitOf } from "../faults/processes.ts";
+import { zoneFaultLabel } from "../../faults/zone.ts";
+import { duration } from "../../text/time.ts";
 
 /** A fault has a name such as "disk node-1". An act ends those with one of its names, or with one as their first word. */
 export interface Act {
@@ -173,6 +175,11 @@ function otherAct(event: RecordedEvent, node: string): Act | null {
     case "disconnected":
       if (detail.ended === true) return downAct(node, "stopped");
       return { kind: "note", title: `The lab lost its connection to ${node}` };
+    case "zone-latency":
+      return { kind: "note", title: `Latency between zones: ${duration(detail.ms ?? 0)}` };
+    case "zone-fault":
+      // Its parts begin and end the faults.
+      return fault(capitalised(zoneFaultLabel(detail)), { ends: [] });
     case "gap":
     case "settings":
     case "disk-copy":

@@ -7,6 +7,7 @@
  * the restart command, and a partition may end without a heal. A fault without an interval lasts from act to act.
  */
 import type { TimeMs } from "../../ids.ts";
+import { partNameOf, partsOfZoneFault } from "../../faults/zone.ts";
 import { duration } from "../../text/time.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { isRequest } from "../clients/requests.ts";
@@ -63,6 +64,8 @@ interface Followed {
   readonly events: readonly number[];
   readonly from: TimeMs;
   readonly isUntimed: boolean;
+  /** It lasts until the last of its nodes is back, in whatever order the acts came. */
+  readonly isOfZone: boolean;
 }
 
 export class Faults {
@@ -88,6 +91,10 @@ export class Faults {
   /** The latest end of a process, until anything else is chosen. */
   readonly #exit: Cell<RecordedEvent | null>;
   readonly #isScenario: Cell<boolean>;
+  /** The events that the acts on zones have announced, each with its row, until they come. */
+  readonly #zoneParts: Table<string, string>;
+  /** By row, while it expects such an event. */
+  readonly #zoneRows: Table<string, Listed>;
 
   /** `first` is the session's first event. */
   constructor(
@@ -114,6 +121,8 @@ export class Faults {
     this.#lives = journal.table();
     this.#exit = journal.cell<RecordedEvent | null>(null);
     this.#isScenario = journal.cell(false);
+    this.#zoneParts = journal.table();
+    this.#zoneRows = journal.table();
   }
 
   get count(): number {
@@ -147,6 +156,7 @@ export class Faults {
     }
     this.#loads.takeAct(event);
     this.#impacts.noteGap(event);
+    this.#impacts.noteZone(event);
     const node = fieldOf(event, "node") ?? "";
     for (const founder of detailOf(event, "cluster").nodes ?? []) this.#founders.set(founder, true);
     if (isLab(event, "step")) this.#isScenario.value = true;
@@ -167,6 +177,7 @@ export class Faults {
     const act = isTorn ? powerCutAct(node) : actOf(event);
     if (act === null) return;
     if (isLab(event, "partition")) this.#cut(event, act);
+    else if (isLab(event, "zone-fault")) this.#announce(event, act);
     else if (isLab(event, "node-removed")) this.#removed(event, act, node);
     else if (isLab(event, "restart")) this.#addAfterKill(event, act, node);
     else if (isLab(event, "disk") && this.#isScenario.value) this.add(event, inScenario(act, event));
@@ -199,7 +210,8 @@ export class Faults {
   /** Returns the id of its row. */
   add(event: RecordedEvent, act: Act): string {
     for (const id of this.#end(act.ends ?? [], event.at)) this.#endedBy(id, event, act);
-    const listed = this.#joined(event, act) ?? this.#listed(event, act);
+    const ofZone = this.#joinedToZone(event);
+    const listed = ofZone ?? this.#joined(event, act) ?? this.#listed(event, act);
     const { id } = (this.#latest.value = listed);
     if (isLab(listed.events[0]!, "heal")) this.#nameHeal(id);
     if (act.kind === "fault" && (act.begins ?? act.ends) === undefined && listed.events.length === 1) {
@@ -208,13 +220,33 @@ export class Faults {
     if (act.begins === undefined) return id;
     // A downtime is followed from its restart on: it may begin after its act, or have begun with an earlier one.
     const isDowntime = this.#stream.model.intervalsBegunBy(event.id)[0]?.kind === "down";
-    const events = isDowntime ? [] : listed.events.map((each) => each.id);
-    this.#active.set(id, { events, from: listed.events[0]!.at, isUntimed: act.isUntimed === true });
+    const isOfZone = ofZone !== null;
+    const events = isDowntime && !isOfZone ? [] : listed.events.map((each) => each.id);
+    this.#active.set(id, { events, from: listed.events[0]!.at, isUntimed: act.isUntimed === true, isOfZone });
     this.#lasting.set(id, [...(this.#lasting.get(id) ?? []), act.begins]);
     // Links that are set before any node runs are the network of a scenario.
     if (this.#lives.all.size > 0 || !isLab(event, "link"))
       this.#impacts.begin(id, listed.events[0]!, this.#rows.titleOf(id) ?? act.title);
     return id;
+  }
+
+  #announce(event: RecordedEvent, act: Act): void {
+    const id = this.add(event, act);
+    this.#zoneRows.set(id, this.#latest.value!);
+    for (const part of partsOfZoneFault(event)) this.#zoneParts.set(part, id);
+  }
+
+  /** Adds the event to the row of the act on a zone that has announced it. */
+  #joinedToZone(event: RecordedEvent): Listed | null {
+    const id = event.node === labLane ? this.#zoneParts.delete(partNameOf(event)) : undefined;
+    if (id === undefined) return null;
+    const listed = { id, events: [...this.#zoneRows.delete(id)!.events, event], last: event };
+    if (this.#zoneParts.all.values().some((each) => each === id)) this.#zoneRows.set(id, listed);
+    this.#rows.change(id, (row) => ({
+      ...reaching(row, event.at),
+      events: listed.events.map((each) => each.id),
+    }));
+    return listed;
   }
 
   #nameHeal(id: string): void {
@@ -326,6 +358,7 @@ export class Faults {
     const active = this.#active.get(id);
     if (active === undefined) return;
     this.#endSpan(id, at);
+    if (active.isOfZone) return;
     const down = starts === undefined ? undefined : this.#stream.model.latestDowntime(starts);
     if (down === undefined || (down.to ?? Infinity) < active.from) return this.#close(id, at, isUntimed);
     const from = active.isUntimed ? active.from : Math.max(active.from, down.from);

@@ -21,6 +21,7 @@ import { areSame, type Rows } from "./rows.ts";
 import type { OutlineRow } from "./types.ts";
 import type { TimeSpan } from "../search/subject.ts";
 import type { FaultStream } from "./fault-stream.ts";
+import { zoneToldBy } from "../zones.ts";
 
 /** Beyond this number, the periods of rows that the outline has left out are dropped. */
 const periodsMax = 4_000;
@@ -38,6 +39,8 @@ export class Impacts {
   readonly #stream: FaultStream;
   /** By node: when the lab last lost its connection. */
   readonly #unheardSince: Table<string, TimeMs>;
+  /** By node. */
+  readonly #zones: Table<string, string>;
   readonly #gaps: Table<number, TimeSpan>;
   #phased: readonly FaultPeriod[] = [];
   #phases = new Map<FaultPeriod, Phases>();
@@ -62,6 +65,7 @@ export class Impacts {
     this.#periods = journal.table();
     this.#unheardSince = journal.table();
     this.#gaps = journal.table();
+    this.#zones = journal.table();
     facts.spansToKeep = () =>
       [...this.#periods.all.values()].flatMap((period, _, all) => {
         const { before, during, after } = phasesOf(period, all);
@@ -71,14 +75,22 @@ export class Impacts {
 
   begin(id: string, act: RecordedEvent, title: string, to: TimeMs = Infinity): void {
     const node = fieldOf(act, "node");
-    const sides = detailOf(act, "partition").groups ?? (node === undefined ? [] : [[node]]);
+    const hit = detailOf(act, "zone-fault").nodes ?? (node === undefined ? undefined : [node]);
+    const sides = detailOf(act, "partition").groups ?? (hit === undefined ? [] : [hit]);
+    const zones = this.#zones.all.size > 0 && { zones: Object.fromEntries(this.#zones.all) };
     for (const periods of [this.#periods, this.#commanded]) {
       if (periods.all.size >= periodsMax)
         periods.deleteIf((period, each) => period.to < Infinity && !this.#rows.has(each));
       // A kill after a tear is a power cut, but its command is still a kill.
       const name = periods === this.#commanded && isLab(act, "kill") ? actOf(act)!.title : title;
-      periods.set(id, { title: name, sides, from: act.at, to });
+      periods.set(id, { title: name, sides, ...zones, from: act.at, to });
     }
+  }
+
+  noteZone(act: RecordedEvent): void {
+    const told = zoneToldBy(act);
+    if (told !== null) this.#zones.set(...told);
+    else if (isLab(act, "node-removed")) this.#zones.delete(fieldOf(act, "node") ?? "");
   }
 
   noteGap(act: RecordedEvent): void {
@@ -186,6 +198,7 @@ export class Impacts {
         span,
         unavailable,
         sides: period.sides,
+        ...(period.zones && { zones: period.zones }),
         alongside: phases.alongside,
         ...(recovery !== null && { recovery }),
         ...(isBrief && { isBrief }),

@@ -5,7 +5,7 @@ import { type FaultPeriod, type Phases, phasesOf } from "../impact/phases.ts";
 import type { Recovery } from "../impact/recovery.ts";
 import { OutlineFold } from "./fold.ts";
 
-interface FaultFigures extends Pick<FaultPeriod, "title" | "sides">, Pick<Phases, "alongside"> {
+interface FaultFigures extends Pick<FaultPeriod, "title" | "sides" | "zones">, Pick<Phases, "alongside"> {
   readonly during: Figures;
 }
 
@@ -44,6 +44,7 @@ export function figuresOfFold(fold: OutlineFold): RunFigures {
   const ofFault = (period: FaultPeriod, all: readonly FaultPeriod[]): FaultFigures => ({
     title: period.title,
     sides: period.sides,
+    ...(period.zones && { zones: period.zones }),
     alongside: phasesOf(period, all).alongside,
     during: figuresOf(facts, period),
   });

@@ -53,6 +53,8 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
         ? "The lab removed the capacity limit."
         : `The lab set a limit: ${describeCapacity(capacity)}.`;
     }
+    case "zone-latency":
+      return `The lab set the latency between zones to ${duration(detail.ms ?? 0)}.`;
     case "client-request": {
       const attempts = detail.attempts ?? [];
       const end = attempts.at(-1)?.error === undefined ? "succeeded" : "failed";
@@ -161,6 +163,9 @@ function settingsSentence(settings: DetailOf<"settings">): string {
       return value === undefined ? [] : `${name.toUpperCase()} ${value}`;
     }),
     ...(places === undefined ? [] : [plural(places, "virtual node")]),
+    ...(settings.zoneAware === undefined
+      ? []
+      : [`zone-aware placement ${settings.zoneAware ? "on" : "off"}`]),
   ];
   return `The lab changed the settings of ${settings.node ?? "all nodes"}, from the next start on${changes.length === 0 ? "" : `: ${changes.join(", ")}`}.`;
 }

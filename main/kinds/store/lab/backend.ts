@@ -41,6 +41,11 @@ export function storeSettingsOf(cluster: Scenario["cluster"]): StoreSettings {
     requestTimeoutMs,
     merges: {},
     modules,
+    ...withoutAbsent({
+      zones: cluster.zones,
+      zoneAware: cluster.zoneAware,
+      zoneLatencyMs: cluster.zoneLatency,
+    }),
   };
 }
 
@@ -48,7 +53,10 @@ export class StoreBackend extends WorkerBackend implements StoreOperator {
   readonly #settings: StoreSettings;
   readonly #readiness: Readiness;
   /** What a scenario has changed for later starts: by node, or null for all nodes. */
-  readonly #changes = new Map<string | null, { n?: number; r?: number; w?: number; virtualNodes?: number }>();
+  readonly #changes = new Map<
+    string | null,
+    { n?: number; r?: number; w?: number; virtualNodes?: number; zoneAware?: boolean }
+  >();
 
   constructor(settings: StoreSettings, from: string | NodeFinder) {
     super(settings, from);
@@ -114,8 +122,8 @@ export class StoreBackend extends WorkerBackend implements StoreOperator {
   protected override kindFlags(launch: NodeLaunch): string[] {
     const own = this.#settings;
     const changes = { ...this.#changes.get(null), ...this.#changes.get(launch.node.id) };
-    const { virtualNodes = own.virtualNodes, ...quorum } = changes;
-    return storeFlags({ ...own, quorum: { ...own.quorum, ...quorum }, virtualNodes }, launch);
+    const { virtualNodes = own.virtualNodes, zoneAware = own.zoneAware, ...quorum } = changes;
+    return storeFlags({ ...own, quorum: { ...own.quorum, ...quorum }, virtualNodes, zoneAware }, launch);
   }
 
   protected override httpOf(request: ClientCall["request"]): HttpRequest {

@@ -6,7 +6,7 @@ import type { NodeLaunch } from "../../../lab/backend.ts";
 export type ReplicationParams = z.input<typeof replicationParams>;
 
 /** Each node has all others as seeds, so five nodes form a cluster in the time that one takes to start. */
-export function storeFlags(settings: StoreSettings, { peers, hasServed }: NodeLaunch): string[] {
+export function storeFlags(settings: StoreSettings, { peers, hasServed, zone }: NodeLaunch): string[] {
   const { preset, quorum, virtualNodes, membership, replication, merges, requestTimeoutMs } = settings;
   return [
     ...peers.map(({ address }) => `--seed-node=${address}`),
@@ -16,6 +16,7 @@ export function storeFlags(settings: StoreSettings, { peers, hasServed }: NodeLa
     `--r=${quorum.r}`,
     `--w=${quorum.w}`,
     `--virtual-nodes=${virtualNodes}`,
+    ...(zone === undefined || settings.zoneAware === false ? [] : [`--zone=${zone}`]),
     `--gossip=${settings.gossip ?? true}`,
     ...(quorum.r + quorum.w > quorum.n ? [] : ["--allow-stale-reads"]),
     ...(membership === undefined ? [] : [`--membership=${JSON.stringify(membership)}`]),

@@ -6,7 +6,7 @@ import { settingsSchema } from "../replication/settings.ts";
 import { storeFormat } from "../scenario/format.ts";
 import { overloadFields } from "./overload.ts";
 
-const { n, r, w, preset, virtualNodes, requestTimeout } = storeFormat.cluster;
+const { n, r, w, preset, virtualNodes, requestTimeout, zoneAware, zoneLatency } = storeFormat.cluster;
 const changeSchema = z.strictObject({
   n,
   r,
@@ -15,6 +15,8 @@ const changeSchema = z.strictObject({
   requestTimeout: requestTimeout.unwrap().optional(),
   preset: preset.unwrap().optional(),
   virtualNodes: virtualNodes.unwrap(),
+  zoneAware,
+  zoneLatency,
   ...overloadFields,
 });
 export type Change = z.infer<typeof changeSchema>;

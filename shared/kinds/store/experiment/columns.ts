@@ -8,6 +8,7 @@ import { withoutAbsent } from "../../../fields.ts";
 import { allActionsOf, Names } from "../../../scenario/parse/names.ts";
 import { isLeaderFault } from "../../../scenario/run/leader-faults.ts";
 import type { Action, DataAction, Scenario } from "../../../scenario/schema.ts";
+import { duration } from "../../../text/time.ts";
 import { describeUnusual } from "../../../trace/unusual-settings.ts";
 import { asksForRaft, strongSettingsOf } from "../replication/strong-settings.ts";
 import { quorumProblems, storeProblems } from "../scenario/problems.ts";
@@ -64,7 +65,7 @@ function wholeLabel(scenario: Scenario): string {
 function labelOf(scenario: Scenario, { change, pairs }: ReturnType<typeof parseChange>): string {
   const words = quorumWords(scenario);
   const others = [...pairs].filter(
-    ([name]) => !/^(n|r|w|sloppy|consistency|(client|capacity)(\..*)?)$/i.test(name),
+    ([name]) => !/^(n|r|w|sloppy|consistency|zone.*|(client|capacity)(\..*)?)$/i.test(name),
   );
   const isWhole = change.consistency !== undefined;
   return [
@@ -76,6 +77,8 @@ function labelOf(scenario: Scenario, { change, pairs }: ReturnType<typeof parseC
       Object.fromEntries(others.map(([name, value]) => [name.replace(/^raft\./, "raft "), value])),
       {},
     ),
+    change.zoneAware !== undefined && `zone-aware placement ${change.zoneAware ? "on" : "off"}`,
+    change.zoneLatency !== undefined && `${duration(change.zoneLatency)} between zones`,
     ...overloadLabels(change),
   ]
     .filter(Boolean)
@@ -84,7 +87,19 @@ function labelOf(scenario: Scenario, { change, pairs }: ReturnType<typeof parseC
 
 function changed(original: Scenario, { client, capacity, ...change }: Change): Scenario {
   const scenario = withOverload(original, { client, capacity });
-  const { n, r, w, preset, virtualNodes, requestTimeout, raft, conflicts, ...others } = change;
+  const {
+    n,
+    r,
+    w,
+    preset,
+    virtualNodes,
+    requestTimeout,
+    zoneAware,
+    zoneLatency,
+    raft,
+    conflicts,
+    ...others
+  } = change;
   const before = scenario.cluster.replication;
   const replication = {
     ...before,
@@ -94,7 +109,7 @@ function changed(original: Scenario, { client, capacity, ...change }: Change): S
   };
   const cluster = {
     ...scenario.cluster,
-    ...withoutAbsent({ n, r, w, preset, virtualNodes, requestTimeout }),
+    ...withoutAbsent({ n, r, w, preset, virtualNodes, requestTimeout, zoneAware, zoneLatency }),
     ...(Object.keys(replication).length > 0 && { replication }),
   };
   const names = Object.keys(change);
@@ -127,6 +142,8 @@ function* problemsOf(scenario: Scenario, change: Change): Generator<string> {
   for (const { action } of allActionsOf(scenario)) {
     if (losesRaft && isLeaderFault(action.name)) yield `the fault "${action.name}" needs a Raft leader`;
     const replaced = action.name === "settings" && Object.keys(change).find((name) => name in action.value);
+    if (action.name === "zone-latency" && "zoneLatency" in change)
+      yield `the action "zone-latency" would replace it during the run`;
     if (replaced) yield `the action "settings" would replace its ${replaced} during the run`;
   }
 }
@@ -163,7 +180,9 @@ export function offerOf({ plan, scenario }: Planned): ExperimentOffer {
     `raft.electionTimeout=${2 * electionTimeout}ms`,
     `raft.preVote=${!preVote}`,
   ];
-  const { first, others } = overloadWishes(scenario);
+  const { zones, zoneAware = true } = scenario.cluster;
+  const { first: ofOverload, others } = overloadWishes(scenario);
+  const first = [...(zones === undefined ? [] : [`zoneAware=${!zoneAware}`]), ...ofOverload];
   const ofOthers = [...first, ...ofRaft, ...others];
   const wishes = [
     ...first,

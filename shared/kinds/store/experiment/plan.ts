@@ -9,6 +9,7 @@ import type { Source } from "../../../contract/source.ts";
 import type { Detail, RecordedEvent } from "../../../events/event.ts";
 import { detailOf, fieldOf } from "../../../events/typed.ts";
 import { describeLink } from "../../../faults/describe-network.ts";
+import { firstZones } from "../../../faults/zone-layout.ts";
 import { withoutAbsent } from "../../../fields.ts";
 import { HandEvents } from "../../../formats/saved-scenario/hand-events.ts";
 import { sessionParts } from "../../../formats/saved-scenario/saved-scenario.ts";
@@ -178,7 +179,9 @@ function conditionsOf(scenario: Scenario, usualTimeoutMs: number): string[] {
   const { sloppy: _, ...replication } = cluster.replication ?? {};
   if (replication.consistency === "strong") delete replication.consistency;
   const links = { ...network, latency: network.latency ?? { ms: 1 } };
-  const setup = { nodes, preset, virtualNodes, replication, storage };
+  const zones = [...new Set(firstZones(cluster.zones, nodes).values())];
+  const ofZones = withoutAbsent({ zones, zoneAware: cluster.zoneAware, zoneLatencyMs: cluster.zoneLatency });
+  const setup = { nodes, preset, virtualNodes, replication, storage, ...ofZones };
   return [
     `${counted(nodes.length, "node")}, N ${quorumOf(cluster).n}`,
     ...describeRate(planned),

@@ -22,6 +22,7 @@ export const storeLab: KindLab<StoreSettings> = {
     return {
       state: { kind: store.name, features: store.features, ...shown },
       recorded: shown,
+      zones: settings,
       timers: storeTimers(settings),
       requests: store.requests,
     };

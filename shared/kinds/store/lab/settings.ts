@@ -12,6 +12,9 @@ import { settingsSchema } from "../replication/settings.ts";
 import type { Quorum } from "../replication/types.ts";
 import { type PaceTimers, roundTripMsMax } from "../../../lab/pacer.ts";
 import type { StoreCommand } from "../replica/types.ts";
+import { layoutProblems, zoneLatencyMsMax, zoneLayoutSchema } from "../../../faults/zone-layout.ts";
+import { numberedNodes } from "../../../lab/kind-lab.ts";
+import type { ZoneSettings } from "../../../lab/zones.ts";
 
 const whole = z.number().int().min(0);
 
@@ -25,6 +28,9 @@ export const storeSettingsSchema = z.object({
   merges: z.record(z.string(), z.string()),
   /** Files of the users' modules. */
   modules: z.array(z.string()).optional(),
+  zones: zoneLayoutSchema.optional(),
+  zoneAware: z.boolean().optional(),
+  zoneLatencyMs: z.number().min(0).max(zoneLatencyMsMax).optional(),
   /** Only scenarios set this and the two below. */
   gossip: z.boolean().optional(),
   membership: membershipSchema.optional(),
@@ -45,7 +51,21 @@ export function storeSettingsFor(params: CommandParams<"cluster.new">): StoreSet
     virtualNodes: 150,
     replication: withoutAbsent(replication),
     merges: {},
+    ...zoneSettingsFor(params),
   };
+}
+
+function zoneSettingsFor(params: CommandParams<"cluster.new">): ZoneSettings {
+  const { zones, zoneAware, zoneLatencyMs } = params;
+  if (zones === undefined) {
+    if ((zoneAware ?? zoneLatencyMs) === undefined) return {};
+    const setting = zoneLatencyMs === undefined ? "Zone-aware placement" : "A latency between zones";
+    throw badInput(`${setting} needs zones: name some, such as eu-a, eu-b and eu-c.`);
+  }
+  const nodes = Array.from({ length: numberedNodes(params) }, (_, index) => `node-${index + 1}`);
+  const [problem] = layoutProblems(zones, nodes);
+  if (problem !== undefined) throw badInput(`These zones are not possible: ${problem.message}.`);
+  return withoutAbsent({ zones, zoneAware, zoneLatencyMs });
 }
 
 /** Three replicas and quorums of two, as in Dynamo. A cluster of one node can only keep one copy. */

@@ -37,6 +37,7 @@ export const actionTexts: Texts<typeof storeActions & typeof storeLabActions> = 
   "isolate-leader": onLeader("isolate"),
   compare: (value) => `${value.node} compares its Merkle trees with ${value.with}`,
   capacity: (value) => describeCapacity(value === "off" ? null : value),
+  "zone-latency": (ms) => `set the latency between zones to ${formatDuration(ms)}`,
   settings({ node, ...settings }) {
     const values = Object.entries(settings).map(([name, value]) => `${name} = ${value}`);
     return `start ${node ?? "all nodes"} with ${listed(values)} from now on`;

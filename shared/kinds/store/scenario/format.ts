@@ -18,17 +18,27 @@ import {
   storeLabActions,
   virtualNodes,
   writeOptions,
+  zoneAware,
+  zoneLatency,
 } from "./schema/actions.ts";
 import { storeExpectations } from "./schema/expectations.ts";
 import type { KindFormat, Texts } from "../../../scenario/format.ts";
 import { listed } from "../../../text/listed.ts";
 import { actionTexts, describeOptions, ofGroup } from "./describe.ts";
 import { storeFigures } from "./schema/figures.ts";
+import { zoneLayoutSchema } from "../../../faults/zone-layout.ts";
 
 const cluster = {
   preset: z.enum(presets).default("lab").describe("The timing of failure detection and gossip."),
   ...quorum,
   virtualNodes: virtualNodes.default(150).describe("The number of virtual nodes per node."),
+  zones: zoneLayoutSchema
+    .optional()
+    .describe(
+      "The names of the zones, which get the nodes in turn, or the nodes of each zone. A later node that is not named goes to the zone with the fewest nodes.",
+    ),
+  zoneAware,
+  zoneLatency: zoneLatency.optional().describe("The one-way latency between nodes of different zones."),
   gossip: z.boolean().default(true).describe("Whether nodes look for each other."),
   membership: membershipSchema.optional().describe("Overrides for individual values of the preset."),
   requestTimeout: duration.default(1_000).describe("How long a coordinator waits for its quorum."),

@@ -8,6 +8,7 @@ import { actionsOf, allActionsOf, asOf, type Names, undefinedName } from "../../
 import type { Condition, Expectation, Scenario } from "../../../scenario/schema.ts";
 import { quorumOf } from "./quorum.ts";
 import { isStrong } from "./strong.ts";
+import { zoneProblems } from "./zone-problems.ts";
 
 /**
  * Most nodes of a cluster with gossip. Each event has a clock with an entry for every node, and the number of events
@@ -24,6 +25,7 @@ export function* storeProblems(scenario: Scenario, names: Names): Generator<Prob
       path: ["changes"],
       message: `slides play "changes" without your code, so a scenario with "modules" cannot have them`,
     };
+  yield* zoneProblems(scenario, names);
   yield* loadProblems(scenario);
   yield* stormProblems(scenario);
   for (const [index, { when }] of scenario.steps.entries())

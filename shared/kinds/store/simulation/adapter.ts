@@ -65,12 +65,13 @@ function describe(cluster: Cluster): Detail {
   return { preset, ...quorumOf(cluster), virtualNodes, nodes, ...(replication && { replication }) };
 }
 
-function settings(cluster: Cluster, isFirstStart: boolean): StoreSettings {
+function settings(cluster: Cluster, isFirstStart: boolean, zone?: string): StoreSettings {
   const { gossip, virtualNodes, preset, membership, requestTimeout, replication } = cluster;
   return {
     isClusterExisting: !isFirstStart,
     gossip,
     virtualNodes,
+    ...(zone !== undefined && cluster.zoneAware !== false && { zone }),
     membership: membershipWith(preset, membership),
     replication: { ...quorumOf(cluster), requestTimeout, ...withoutAbsent(replication ?? {}) },
   };

@@ -11,7 +11,6 @@ import {
   object,
   oneOf,
   optional,
-  record,
   pair,
   record,
   text,

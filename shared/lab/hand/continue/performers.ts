@@ -8,6 +8,8 @@ import type { LabCluster } from "../../cluster.ts";
 import type { Network, NetworkAction } from "../../network/network.ts";
 import { nodeHandlers } from "../../node-commands.ts";
 import { playByHand } from "../steps.ts";
+import { actsOnZone, zoneActs } from "../../../faults/zone.ts";
+import { zoneHandlers } from "../../zone-commands.ts";
 
 type Performer = (cluster: LabCluster) => Promise<unknown>;
 
@@ -18,7 +20,7 @@ type Performer = (cluster: LabCluster) => Promise<unknown>;
 export const apartMs = sameCommandMs + 10;
 
 export const isOfNetwork = (action: Action): action is NetworkAction =>
-  ["partition", "isolate", "heal", "cut", "link", "rule", "end-rule"].includes(action.name);
+  ["partition", "isolate", "isolate-zone", "heal", "cut", "link", "rule", "end-rule"].includes(action.name);
 
 export const onNetwork =
   (change: (network: Network) => void): Performer =>
@@ -36,7 +38,11 @@ const onNodes =
 export function performerOf(action: Action, kind: string | undefined): Performer | null {
   if (isHandAction(action)) return (cluster) => cluster.run(playByHand(cluster.hand!, action, true));
   if (isOfNetwork(action)) return onNetwork((network) => network.act(action));
+  if (actsOnZone(action))
+    return (cluster) => zoneHandlers(() => cluster)[`zone.${zoneActs[action.name]}`]({ zone: action.value });
   switch (action.name) {
+    case "zone-latency":
+      return (cluster) => cluster.setZoneLatency(action.value);
     case "kill":
     case "pause":
     case "resume":
@@ -47,7 +53,7 @@ export function performerOf(action: Action, kind: string | undefined): Performer
     case "restart":
       return onNodes((nodes) => nodes["node.restart"](action.value));
     case "add":
-      return onNodes((nodes) => nodes["node.add"]());
+      return onNodes((nodes) => nodes["node.add"]({}));
     case "clock":
       return onNodes((nodes) => nodes["node.clock"](action.value));
     case "disk":

@@ -30,7 +30,7 @@ export const simulatedStore: SimulatedKind<StoreSettings> = {
 };
 
 function storeWorld(world: WorldSettings, settings: StoreSettings): WorldSettings {
-  const { preset, quorum, virtualNodes, replication } = settings;
+  const { preset, quorum, virtualNodes, replication, zones, zoneAware, zoneLatencyMs } = settings;
   const custom = Object.values(replication.conflicts ?? {}).find((each) => each.startsWith("custom:"));
   if (custom !== undefined)
     throw new LabError("refused", `A simulated cluster cannot run ${custom}: choose a built-in strategy.`);
@@ -44,6 +44,7 @@ function storeWorld(world: WorldSettings, settings: StoreSettings): WorldSetting
     preset,
     ...quorum,
     virtualNodes,
+    ...withoutAbsent({ zones, zoneAware, zoneLatency: zoneLatencyMs }),
     ...(Object.keys(replication).length > 0 && { replication }),
   };
 }

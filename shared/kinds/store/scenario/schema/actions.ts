@@ -5,6 +5,7 @@ import { capacitySchema } from "../../../../overload/capacity.ts";
 import { duration } from "../../../../text/duration.ts";
 import { key, label, nodeId, nodeIds } from "../../../../text/settings/terms.ts";
 import { caller, consistency, requestToken } from "../../../../scenario/schema/terms.ts";
+import { zoneLatencyMsMax } from "../../../../faults/zone-layout.ts";
 
 export const quorum = {
   n: z.number().int().min(1).optional().describe("The number of replicas of a key."),
@@ -12,6 +13,11 @@ export const quorum = {
   w: z.number().int().min(1).optional().describe("The number of replicas that must store a write."),
 };
 export const virtualNodes = z.number().int().min(1).max(1_000).optional();
+export const zoneAware = z
+  .boolean()
+  .optional()
+  .describe("False: the lab knows the zones, but the nodes place replicas without them.");
+export const zoneLatency = duration.refine((ms) => ms <= zoneLatencyMsMax, "must be at most 1s");
 
 /** Options of a request that differ from the cluster's settings. */
 export const requestOptions = {
@@ -177,8 +183,10 @@ export const storeLabActions = {
       node: nodeId.optional().describe("Only this one. By default, all."),
       ...quorum,
       virtualNodes,
+      zoneAware,
     })
     .describe("Settings that apply from the next start of the nodes on."),
+  "zone-latency": zoneLatency.describe("Changes the one-way latency between nodes of different zones."),
   capacity: z
     .union([capacitySchema, z.literal("off")])
     .describe(

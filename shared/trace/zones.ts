@@ -1,0 +1,27 @@
+/** The zones of a session's nodes, as the lab knows them. The nodes may not know them: see `zoneAware` of "cluster". */
+import type { RecordedEvent } from "../events/event.ts";
+import { detailOf, isLab } from "../events/typed.ts";
+import { oncePer } from "../memoise.ts";
+import type { EventLog } from "./event-log.ts";
+import { lastingList } from "./outside.ts";
+
+/** The node and its zone, if the event tells one. A node of a joined cluster may tell it only when it is reached. */
+export function zoneToldBy(event: RecordedEvent): readonly [node: string, zone: string] | null {
+  if (!isLab(event, "node-added", "connected")) return null;
+  const { node, zone } = detailOf(event, "node-added", "connected");
+  return node === undefined || zone === undefined ? null : [node, zone];
+}
+
+/** By node, including those that were removed. */
+export const zonesIn = (events: readonly RecordedEvent[]): ReadonlyMap<string, string> =>
+  new Map(events.map(zoneToldBy).filter((told) => told !== null));
+
+const tellingIn = lastingList((event) => zoneToldBy(event) !== null);
+const lastOf = oncePer((_: EventLog) => ({ count: 0, zones: zonesIn([]) }));
+
+/** By node. Empty without zones. The same map until the lab tells of another node. */
+export function zonesOf(eventLog: EventLog): ReadonlyMap<string, string> {
+  const [events, last] = [tellingIn(eventLog), lastOf(eventLog)];
+  if (events.length !== last.count) Object.assign(last, { count: events.length, zones: zonesIn(events) });
+  return last.zones;
+}
