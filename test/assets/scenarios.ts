@@ -25,8 +25,8 @@ export const files = everyFile.filter((file) => !ofSystems.includes(file));
 /** Those of the list of demonstrations; the others are storms and incidents. */
 export const demonstrations = files.filter((file) => /^\d/.test(file));
 export const storms = files.filter((file) => file.startsWith("storm-"));
-/** A minute of load each. Each has a test file of its own. */
-export const incidents = ["retry-storm.yaml"];
+/** Faults under a load. Each has a test file of its own. */
+export const incidents = ["retry-storm.yaml", "zone-outage.yaml"];
 
 /** As written, before durations and short forms are read: a fresh copy each time. */
 export const sourceOf = (file: string) => parse(textOf(file)) as ScenarioSource;
