@@ -116,7 +116,8 @@ export interface LabView {
   /** Null for a kind whose timers do not depend on the pace. */
   readonly timers: PaceTimers | null;
   /** The other members. `status` is this node's belief; null where the members are fixed. */
-  members(): { node: string; address: string; status: string | null }[];
+  members(): { node: string; address: string; status: string | null; zone?: string | undefined }[];
+  readonly zone?: string | undefined;
   /** The kind's part of the detail of the event "present" (shared/trace/state/present.ts). */
   presentDetail(): Detail;
   /** The events that follow it. */

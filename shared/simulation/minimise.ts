@@ -263,7 +263,8 @@ function withoutNode(scenario: Scenario, node: NodeId): Scenario | null {
   const mentions = (value: unknown): boolean =>
     value === node || (typeof value === "object" && value !== null && Object.values(value).some(mentions));
   if (mentions([scenario.expect, scenario.label, scenario.steps, scenario.whatIf])) return null;
-  const { n } = scenario.cluster;
+  const { n, zones = [] } = scenario.cluster;
+  if (Array.isArray(zones) && zones.length > nodes.length) return null;
   if (n !== undefined && n > nodes.length) return null;
   const { faults, operations } = scenario.planned ?? { faults: [], operations: [] };
   const stays = (item: { readonly do: Action }) => !mentions(item.do.value);

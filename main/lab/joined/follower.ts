@@ -39,10 +39,10 @@ export class Follower implements FinderListener {
     this.#onChange = onChange;
   }
 
-  onFound(node: string, address: string): void {
+  onFound(node: string, address: string, zone?: string): void {
     const { supervisor, recorder, network, notify } = this.#cluster;
-    supervisor.addFound(node, address);
-    recorder.lab("node-added", { node, address });
+    supervisor.addFound(node, address, zone);
+    recorder.lab("node-added", { node, address, ...supervisor.zones.fieldOf(node) });
     if (network.partition !== null)
       notify(
         "info",
@@ -51,9 +51,15 @@ export class Follower implements FinderListener {
   }
 
   onConnected(node: string, contact: NodeContact): void {
-    const { address, life, clockOffsetMs } = contact;
+    const { address, life, zone, clockOffsetMs } = contact;
     this.#disconnected.delete(node);
-    this.#cluster.recorder.lab("connected", { node, address, life, offsetMs: Math.round(clockOffsetMs()) });
+    this.#cluster.recorder.lab("connected", {
+      node,
+      address,
+      life,
+      offsetMs: Math.round(clockOffsetMs()),
+      ...(zone !== undefined && { zone }),
+    });
     this.#cluster.supervisor.connect(node, contact);
   }
 

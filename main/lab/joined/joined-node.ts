@@ -63,7 +63,14 @@ export class JoinedNode {
       onClose: (closing) => this.#closed(closing),
     });
     const [line, clockOffsetMs] = [this.#lineOf(connection), () => connection.clockOffset.ms];
-    listener.onConnected(this.id, { line, address: client.address, life, clockOffsetMs, ...storesOf(hello) });
+    listener.onConnected(this.id, {
+      line,
+      address: client.address,
+      life,
+      zone: hello.zone,
+      clockOffsetMs,
+      ...storesOf(hello),
+    });
     this.#checkClock(connection);
   }
 

@@ -72,9 +72,10 @@ export class JoinedNodes implements NodeFinder {
     this.#given = answers.map(({ client, node }) => new Dialer(client, true, node?.node ?? null));
     this.addresses = clients.map((client) => (client.isTls ? client.url : client.address));
     const known = [...met, ...met.flatMap(({ members }) => members.filter(isPresent))];
+    const zoneOf = (id: string) => known.find(({ node, zone }) => node === id && zone !== undefined)?.zone;
     this.members = [...new Map(known.map(({ node, address }) => [node, address]))]
       .slice(0, nodesMax)
-      .map(([id, address]) => ({ id, address }))
+      .map(([id, address]) => ({ id, address, zone: zoneOf(id) }))
       .sort((a, b) => naturalOrder(a.id, b.id));
   }
 
@@ -195,11 +196,11 @@ export class JoinedNodes implements NodeFinder {
 
   /** Keeps the connection, or closes it. Throws LabError when the node is not the right one. */
   #welcome(dialer: Dialer, connection: NodeConnection): void {
-    const { node: id, address } = connection.hello;
+    const { node: id, address, zone } = connection.hello;
     const mistake = this.#mistakeIn(dialer, connection.hello);
     if (mistake === null) dialer.node = id;
     const isWanted = mistake === null && this.#beat !== null && this.#nodes.get(id)?.connection == null;
-    const node = isWanted ? this.#find(id, address) : null;
+    const node = isWanted ? this.#find(id, address, zone) : null;
     if (node === null) connection.close();
     if (mistake !== null) throw mistake;
     node?.connect(connection, dialer.client, this.#isAtBeginning);
@@ -229,8 +230,8 @@ export class JoinedNodes implements NodeFinder {
   /** Follows what the connected nodes say about the members. */
   #survey(): void {
     const members = this.#lists().flat().filter(isPresent);
-    for (const { node, address } of members)
-      if (!isGone(this.#nodes.get(node), members)) this.#find(node, address);
+    for (const { node, address, zone } of members)
+      if (!isGone(this.#nodes.get(node), members)) this.#find(node, address, zone);
     this.#advertise(members);
     // A node that nobody lists keeps its last addresses: all its peers may be restarting.
     for (const [key, { node }] of this.#advertised) {
@@ -256,7 +257,7 @@ export class JoinedNodes implements NodeFinder {
   }
 
   /** The member of this name, which is added if it is new. Null when there are too many. */
-  #find(id: string, address: string): JoinedNode | null {
+  #find(id: string, address: string, zone: string | undefined): JoinedNode | null {
     const known = this.#nodes.get(id);
     if (known?.isMember === true) return known;
     if (this.#members().length >= nodesMax) {
@@ -264,7 +265,7 @@ export class JoinedNodes implements NodeFinder {
       return null;
     }
     const node = this.#admit(id);
-    this.#around!.listener.onFound(id, address);
+    this.#around!.listener.onFound(id, address, zone);
     return node;
   }
 

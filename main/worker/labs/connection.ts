@@ -118,7 +118,12 @@ export class LabConnection implements Holder {
 
   #standingNow(): Standing {
     const { view, lease } = this.#shared;
-    return { members: view.members(), rights: this.#grant.rights, faultsRefusal: lease.refusalFor(this) };
+    return {
+      members: view.members(),
+      zone: view.zone,
+      rights: this.#grant.rights,
+      faultsRefusal: lease.refusalFor(this),
+    };
   }
 
   #rightsChanged(): void {

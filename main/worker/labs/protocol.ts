@@ -17,6 +17,7 @@ import { liveDiskFaultSchema } from "../../../shared/contract/storage.ts";
 import { ruleSchema } from "../../../shared/faults/network.ts";
 import { eventTypes, labLane, operations, type TraceEvent } from "../../../shared/events/event.ts";
 import { isRecord } from "../../../shared/events/detail.ts";
+import { zoneName } from "../../../shared/text/settings/terms.ts";
 
 const whole = z.int().min(0);
 const sentence = z.string().max(2_000);
@@ -61,7 +62,12 @@ export type FromLab = z.infer<typeof fromLabSchema>;
 /** What may change while a lab is connected. */
 const standing = {
   /** The other members. `status` is the node's belief; null where the members are fixed. */
-  members: z.array(z.object({ node: nodeIdSchema, address: word, status: word.nullable() })).max(1_000),
+  members: z
+    .array(
+      z.object({ node: nodeIdSchema, address: word, status: word.nullable(), zone: zoneName.optional() }),
+    )
+    .max(1_000),
+  zone: zoneName.optional(),
   /** Among read, write and operate. */
   rights: z.array(word).max(20),
   /** Why this lab cannot make faults on this node now; null when it can. */

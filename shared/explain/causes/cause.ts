@@ -1,5 +1,6 @@
 /** Names what made a request fail: "node-4 was cut off." */
 import { listed } from "../../text/listed.ts";
+import { capitalised } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
 import { type Band, bands } from "../../trace/faults/bands.ts";
 import { claiming, type Sentence } from "../claims/sentence.ts";
@@ -67,7 +68,7 @@ function joined(all: readonly Sentence[]): Sentence[] {
   const sentence = clauses
     .map(({ words }, index) => (index > 0 && index === clauses.length - 1 ? `and ${words}` : words))
     .join(", ")
-    .replace(/^the /, "The ");
+    .replace(/^(the|zone) /, (word) => capitalised(word));
   return [claiming(`${sentence}.`, ...clauses.flatMap(({ claims }) => claims))];
 }
 
@@ -193,6 +194,10 @@ function linkClause(event: RecordedEvent, subjects: readonly Subject[]): string 
 
 function partitionClause(fault: Band, asked: string, subjects: readonly Subject[]): string | null {
   if (fault.kind !== "partition") return null;
+  if (fault.zone !== undefined) {
+    const [own = []] = fault.groups;
+    return `zone ${fault.zone}${own.length > nodesNamedMax ? "" : ` (${nodeList(own)})`} was cut off`;
+  }
   const nodes = fault.groups.flat();
   if (nodes.length === 2) return `the link between ${listed(nodes.toSorted(naturalOrder))} was blocked`;
   const side = fault.shape === "one-way" ? (fault.groups[0] ?? null) : smallerSide(fault.groups);

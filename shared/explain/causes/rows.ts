@@ -10,6 +10,7 @@ import { type Explanation, Inquiry, withGaps } from "../explanation.ts";
 import type { Question } from "./question.ts";
 import { questionsAbout } from "./questions.ts";
 import { explainUnanswered } from "./unanswered.ts";
+import { explainZoneFault } from "./zone.ts";
 
 /** The questions that fit a row, where its event may have others too. */
 const fitting: Partial<Record<RowKind, readonly Question["kind"][]>> = {
@@ -30,6 +31,8 @@ export function explainRow(inquiry: Inquiry, row: OutlineRow): Explanation | nul
   const { eventLog } = inquiry;
   const event = eventLog.event(row.events[0] ?? -1);
   if (event === undefined) return null;
+  if (isLab(event, "zone-fault"))
+    return explainZoneFault(inquiry, event, eventLog.withIds(row.events.slice(1)));
   const own = explainerOf(eventLog).explainRow?.(inquiry, row);
   // In a scenario, a power cut is a setting of the disk and then a kill.
   const kills =

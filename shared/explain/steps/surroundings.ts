@@ -16,8 +16,11 @@ import { topicMatcher } from "./words.ts";
 import { counted } from "../../text/phrases.ts";
 import { isUnexpectedExit, processReports } from "../../trace/faults/processes.ts";
 
+/** The fault of a zone is told by the events of its nodes. */
 const isFault = (event: RecordedEvent): boolean =>
-  event.node === labLane && (faultSentence(event, false) !== null || isUnexpectedExit(event));
+  event.node === labLane &&
+  event.name !== "zone-fault" &&
+  (faultSentence(event, false) !== null || isUnexpectedExit(event));
 
 /** Changes of links within this time belong to one fault, if they are equal. Delays are joined more readily. */
 const togetherMs = 20;

@@ -56,7 +56,9 @@ class NodeReader {
     else if (name === "zone-latency") this.#step(at, { name, value: detail.ms ?? 0 });
     else if (name === "zone-fault") this.#hitZone(event, detail);
     else if (this.#zoneParts.delete(partNameOf(event))) {
-      if (name === "restart") this.#add(node);
+      if (name !== "restart") return;
+      this.#zoneParts.delete(partNameOf({ ...event, name: "kill" }));
+      this.#add(node);
     } else if (machine !== undefined) this.#seeOf(node, machine, event);
     else if (name === "node-added") {
       this.#add(node);

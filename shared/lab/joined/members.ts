@@ -5,6 +5,7 @@ export interface Member {
   readonly address: string;
   /** The belief of the node that reports it; null where the members are fixed. */
   readonly status: string | null;
+  readonly zone?: string | undefined;
 }
 
 /** A node as it introduces itself. */
@@ -13,6 +14,7 @@ export interface Introduction {
   readonly life: number;
   /** The address that it advertises. */
   readonly address: string;
+  readonly zone?: string | undefined;
   readonly cluster: string;
   readonly nodeKind: string;
   readonly members: readonly Member[];

@@ -240,6 +240,8 @@ export class Faults {
   #joinedToZone(event: RecordedEvent): Listed | null {
     const id = event.node === labLane ? this.#zoneParts.delete(partNameOf(event)) : undefined;
     if (id === undefined) return null;
+    // The node may have ended by itself before the restart could kill it.
+    if (isLab(event, "restart")) this.#zoneParts.delete(partNameOf({ ...event, name: "kill" }));
     const listed = { id, events: [...this.#zoneRows.delete(id)!.events, event], last: event };
     if (this.#zoneParts.all.values().some((each) => each === id)) this.#zoneRows.set(id, listed);
     this.#rows.change(id, (row) => ({

@@ -4,11 +4,17 @@ import { asNodeId } from "../../../shared/ids.ts";
 import { incidents } from "./incidents.ts";
 import type { Act } from "./steps.ts";
 
+const ofZones = "it has the events of single nodes or of a partition: see ../lab/zones.test.ts";
 const ofServers = "only real servers have connections";
 
 /** Why no incident uses these faults of the table. */
 const withoutIncident: Partial<Record<keyof typeof faultTable, string>> = {
   flap: "a scenario plays it as cuts and heals, and records only those",
+  "kill-zone": ofZones,
+  "pause-zone": ofZones,
+  "resume-zone": ofZones,
+  "restart-zone": ofZones,
+  "isolate-zone": ofZones,
   reset: ofServers,
   "lose-answers": ofServers,
 };

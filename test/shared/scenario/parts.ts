@@ -46,7 +46,8 @@ function partsOf<Name extends string>(
     const example = `${name}: ${values[name]}`;
     const fileFor = (kind: string) => {
       // A setting of the cluster replaces the usual one.
-      const usual = cluster(kind).replace(new RegExp(`^  ${name}: .*\n`, "m"), (line) =>
+      const zones = kind === "store" && /zone/.test(name) ? "  zones: [eu-a, eu-b]\n" : "";
+      const usual = (cluster(kind) + zones).replace(new RegExp(`^  ${name}: .*\n`, "m"), (line) =>
         table === (needs.clusterNeeds as object) ? "" : line,
       );
       const body = lines(example, name);
@@ -110,6 +111,12 @@ const actions = partsOf(
     "lose-answers": "{ from: A, to: B, after: COMMIT, share: 0.5 }",
     rule: "{ do: drop, message: REPLICATE, from: A, key: x, nth: 2 }",
     "end-rule": "slow",
+    "kill-zone": "eu-a",
+    "pause-zone": "eu-a",
+    "resume-zone": "eu-a",
+    "restart-zone": "eu-a",
+    "isolate-zone": "eu-a",
+    "zone-latency": "20ms",
     clock: "{ node: B, offset: -5s }",
     snapshot: "healed",
     note: "The network is whole again.",
@@ -235,6 +242,9 @@ const clusterSettings = partsOf(
     r: "2",
     w: "2",
     virtualNodes: "8",
+    zones: "[eu-a, eu-b]",
+    zoneAware: "false",
+    zoneLatency: "2ms",
     requestTimeout: "5s",
     traceClients: "true",
     capacity: "{ rate: 200 }",

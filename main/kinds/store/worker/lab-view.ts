@@ -21,10 +21,13 @@ export function storeLabView(replica: Replica, options: StoreOptions): LabView {
   return {
     settings,
     timers: storeTimers(settings),
+    zone: options.zone,
     members: () =>
       replica
         .members()
-        .flatMap(({ node, address, status }) => (node === nodeId ? [] : { node, address, status })),
+        .flatMap(({ node, address, status }) =>
+          node === nodeId ? [] : { node, address, status, zone: replica.ring.zones?.[node] },
+        ),
     presentDetail: () => presentDetail(replica),
     restated: (at) => restatedEvents(replica, at),
   };

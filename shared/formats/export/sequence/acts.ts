@@ -26,7 +26,7 @@ const silent: ReadonlySet<string> = new Set([
 function describeBegin(eventLog: EventLog, fault: Fault): string {
   if (fault.kind === "process")
     return `${laneName(eventLog, fault.node)} ${fault.status === "failed" ? "crashed" : fault.status}`;
-  if (fault.kind !== "partition") return faultLabel(fault);
+  if (fault.kind !== "partition" || fault.partition.zone !== undefined) return faultLabel(fault);
   const { groups, cut } = fault.partition;
   const all = groups.flat().length;
   const across = groups.reduce((sum, { length }) => sum + length * (all - length), 0);

@@ -84,13 +84,16 @@ const canTalk = ({ network }: StoreCluster, a: string, b: string) =>
 
 /** Keys that both nodes own and that `from` can write to all their owners: enough of them to fill one range. */
 function candidatesOf(cluster: StoreCluster, from: string, to: string): Candidate[] {
-  const { supervisor } = cluster;
+  const { supervisor, zones } = cluster;
   const { n, virtualNodes } = cluster.backend.kind.state;
   // A node that was stopped has left the ring.
   const members = supervisor.all().filter(({ status }) => status !== "stopped");
   const ring = Ring.of(
     members.map(({ id }) => asNodeId(id)),
     virtualNodes,
+    zones.shown.zoneAware === true
+      ? Object.fromEntries(members.map(({ id }) => [id, zones.of(id)!]))
+      : undefined,
   );
   const isInReach = (node: string) => supervisor.statusOf(node) === "running" && canTalk(cluster, from, node);
   const found: Candidate[] = [];
