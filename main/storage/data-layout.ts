@@ -13,6 +13,8 @@ export interface DataLayout {
   readonly rowBytes?: (row: Mutation) => number;
   /** Absent when nodes of this kind cannot refill each other. The recovery mode `rebuild` then refuses. */
   readonly refill?: RefillRules | undefined;
+  /** True when the node has a zone, or these rows depend on zones (./start-marks). */
+  readonly hasZones?: (tables: Tables) => boolean;
   /** Absent when nodes of this kind never give rows up. */
   readonly quarantine?: QuarantineRules | undefined;
   /**

@@ -31,6 +31,8 @@ import { isFull, refusedAccess } from "./refused-access.ts";
 export const nodeFormatVersion = 4;
 /** The same format, while earlier releases must not start the node (./start-marks). */
 export const unconfirmedFormatVersion = 5;
+/** The same format, for a node with a zone. Earlier releases would look for its keys on other nodes. */
+export const zonesFormatVersion = 6;
 /** "LCND" in ASCII. */
 export const applicationId = 0x4c434e44;
 
@@ -214,10 +216,10 @@ export function checkFormat(database: Database.Database): void {
     );
   }
   const version = database.pragma("user_version", { simple: true }) as number;
-  if (version > unconfirmedFormatVersion) {
+  if (version > zonesFormatVersion) {
     throw new NodeStoreError(
       "newer_format",
-      `${database.name} has format ${version} and this Lightcone reads up to ${unconfirmedFormatVersion}; use the newer Lightcone, or another --data-dir.`,
+      `${database.name} has format ${version} and this Lightcone reads up to ${zonesFormatVersion}; use the newer Lightcone, or another --data-dir.`,
     );
   }
 }

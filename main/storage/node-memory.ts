@@ -34,7 +34,7 @@ import { recovery } from "./recovery/recover.ts";
 import type { LogRecovery, Recovered, RecoveryProgress } from "./recovery/recovered.ts";
 import type { SnapshotStore } from "./snapshots/snapshot-store.ts";
 import type { Copied } from "./set-aside-log.ts";
-import { markUnconfirmed } from "./start-marks.ts";
+import { formatFor, markFormat } from "./start-marks.ts";
 
 export interface MemoryOptions extends DataLayout {
   readonly dataDir: string;
@@ -104,7 +104,8 @@ export function* openingMemory(
   const assertWritable = () => assertWhole(sql.database);
   const beforeLoss = (intact: Iterable<Copied>, kept: Tables): string => {
     const line = copyIntact(options, old.source.kind, intact);
-    if (refill?.mustAskPeers(kept) === true) sql.transact(true, () => markUnconfirmed(sql.database, true));
+    if (refill?.mustAskPeers(kept) === true)
+      sql.transact(true, () => markFormat(sql.database, formatFor(options, kept)));
     return line;
   };
   const meter = new LoadMeter({ ...old, schema }, options.heap, options.rowBytes);

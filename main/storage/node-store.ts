@@ -56,7 +56,7 @@ import { finished, inTurns } from "./steps.ts";
 import type { TraceReader } from "./trace-blobs.ts";
 import { causesMark, markFor, withoutMark } from "../../shared/node/tables/downgrade-mark.ts";
 import { hasMark } from "./snapshots/marked.ts";
-import { StartMarks } from "./start-marks.ts";
+import { formatFor, StartMarks } from "./start-marks.ts";
 import { QuarantineCopy } from "./quarantine-copy.ts";
 
 /** What one or more outputs of the core ask to be kept. */
@@ -167,11 +167,7 @@ export class NodeStore {
     this.#reached = this.source.kind === "sqlite" ? opened.reached : null;
     this.#kept = opened.kept;
     this.#quarantineCopy = new QuarantineCopy(options, this.#sql, this.#meta);
-    this.#marks = new StartMarks(
-      this.#sql,
-      this.#meta,
-      () => options.refill?.mustAskPeers(this.tables) === true,
-    );
+    this.#marks = new StartMarks(this.#sql, this.#meta, () => formatFor(options, this.tables));
     this.#peakBytes = memory.peakBytes;
     this.#sql.waitForLocks(options.lockWaitMs ?? lockWaitMsDefault, options.report);
     this.#ownClocks = opened.clocks;

@@ -43,7 +43,7 @@ import { FileSnapshotStore } from "./snapshots/file-snapshot-store.ts";
 import { MemorySnapshotStore } from "./snapshots/memory-snapshot-store.ts";
 import { SnapshotError, type SnapshotStore } from "./snapshots/snapshot-store.ts";
 import { SqliteSnapshotStore } from "./snapshots/sqlite-snapshot-store.ts";
-import { markUnconfirmed, unflushedName } from "./start-marks.ts";
+import { formatFor, markFormat, unflushedName } from "./start-marks.ts";
 import { finished } from "./steps.ts";
 import { damageIn } from "./log/damage.ts";
 
@@ -228,7 +228,7 @@ function make(options: MemoryOptions, { kinds, meta, clock, memory }: Beginning)
     database.transaction(() => {
       for (const [name, value] of meta) notes.put(name, value);
       writeKinds(notes, kinds);
-      markUnconfirmed(database, memory !== null && options.refill?.mustAskPeers(memory.tables) === true);
+      if (memory !== null) markFormat(database, formatFor(options, memory.tables));
       if (clock[node] !== undefined) clocks.save(node, clock);
     })();
     disk.gate("sync", database.name);

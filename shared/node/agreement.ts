@@ -5,6 +5,9 @@ import { z } from "zod";
 export const agreement = z.record(z.string().max(40), z.string().max(80));
 export type Agreement = z.infer<typeof agreement>;
 
+/** The value for a flag that either all nodes have or none, each with its own value. A node without the flag sends nothing. */
+export const given = "given";
+
 interface Side {
   readonly node: string;
   readonly agreement?: Agreement | undefined;
@@ -12,7 +15,7 @@ interface Side {
 
 /**
  * Describes the first difference, in a sentence for both sides. Null when there is none, or when one side does not send its
- * options. `differences`: those of the nodes' kind.
+ * options and the other has none that is `given`. `differences`: those of the nodes' kind.
  */
 export function disagreement(
   one: Side,
@@ -27,5 +30,11 @@ export function disagreement(
       : `${one.node} runs with ${flag}=${value} and ${other.node} with ${flag}=${theirs}`;
     return `${what}: all nodes of a cluster need the same. To change it, stop them all, then start them with the new value`;
   }
-  return null;
+  return missingFlag(one, other) ?? missingFlag(other, one);
+}
+
+function missingFlag({ node, agreement: own = {} }: Side, other: Side): string | null {
+  const flag = Object.keys(own).find((name) => own[name] === given && other.agreement?.[name] === undefined);
+  if (flag === undefined) return null;
+  return `${node} runs with ${flag}, and ${other.node} without it or on a release that lacks it: either all nodes of a cluster have ${flag}, or none. To add it, stop them all, then start each with ${flag}`;
 }

@@ -236,11 +236,9 @@ export class Machines implements HostOwner {
     if (machine?.process !== host) return;
     machine.leaveFailure = host.core.failure;
     const hasFailed = machine.leaveFailure !== null;
-    this.#end(machine, hasFailed ? "failed" : "stopped", {
-      code: Number(hasFailed),
-      signal: null,
-      expected: true,
-    });
+    const exit = { code: Number(hasFailed), signal: null, expected: true };
+    const refusal = machine.started === null ? null : machine.leaveFailure;
+    this.#end(machine, hasFailed ? "failed" : "stopped", exit, refusal ?? undefined);
   }
 
   #serve(machine: Machine): void {

@@ -12,7 +12,7 @@ import {
   databasePath,
   nodeFormatVersion,
   openNodeDatabase,
-  unconfirmedFormatVersion,
+  zonesFormatVersion,
 } from "../../../storage/node-database.ts";
 import { foundKinds, readKinds, type Stores, storesOf } from "../../../storage/node-kinds.ts";
 import { NodeMeta } from "../../../storage/node-meta.ts";
@@ -55,14 +55,14 @@ function ownerBySnapshots(dataDir: string): LogOwner | null {
 function assertStoreFormat(dataDir: string): void {
   if (!existsSync(databasePath(dataDir))) return;
   const { format, kind = "store" } = readQuietly(databasePath(dataDir), false, ({ database }) => ({
-    format: database.pragma("user_version", { simple: true }),
+    format: database.pragma("user_version", { simple: true }) as number,
     kind: new NodeMeta(database).get("node-kind"),
   }));
   if (kind !== "store")
     throw new Error(
       `${dataDir} belongs to a node of kind ${kind}, which can take a snapshot only while it runs: name its address with --url.`,
     );
-  if (format === nodeFormatVersion || format === unconfirmedFormatVersion) return;
+  if (format >= nodeFormatVersion && format <= zonesFormatVersion) return;
   throw new Error(
     `${databasePath(dataDir)} has format ${String(format)}, an old one: start its node once with this Lightcone.`,
   );

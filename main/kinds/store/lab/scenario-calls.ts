@@ -105,7 +105,10 @@ const membersSchema = z.object({
     }),
   ),
 });
-const ringSchema = z.object({ virtual_nodes: z.number(), nodes: z.record(z.string(), z.unknown()) });
+const ringSchema = z.object({
+  virtual_nodes: z.number(),
+  nodes: z.record(z.string(), z.object({ zone: z.string().optional() })),
+});
 const keysSchema = z.object({
   keys: z.array(
     z.object({
@@ -129,6 +132,9 @@ export async function viewOf(
     get("/api/v1/ring").then((body) => ringSchema.parse(body)),
     allKeys(get),
   ]);
+  const zones = Object.entries(ring.nodes).flatMap(([node, { zone }]) =>
+    zone === undefined ? [] : [[node, zone] as const],
+  );
   return {
     members: Object.values(members.cluster_members).map(({ node_id: node, status, incarnation }) => ({
       node,
@@ -137,6 +143,7 @@ export async function viewOf(
     })),
     ring: Object.keys(ring.nodes).map((node) => asNodeId(node)),
     virtualNodes: ring.virtual_nodes,
+    ...(zones.length > 0 && { zones: Object.fromEntries(zones) }),
     keys,
   };
 }

@@ -32,7 +32,7 @@ export async function storeSetup(flags: TypedFlags, given: TypedFlags): Promise<
   // The YAML parser is loaded only when there is a file, because it takes time to start.
   const ofFile =
     typeof clusterFile === "string" &&
-    (await import("./cluster-file.ts")).withClusterFile(clusterFile, given);
+    (await import("./cluster-file.ts")).withClusterFile(clusterFile, given, flags["nodeId"]);
   const options = parseStoreOptions({ ...flags, ...ofFile, seeds, merges, modules, gossip });
   return { options, open: (callbacks) => open(options, callbacks) };
 }
@@ -43,7 +43,7 @@ async function open(options: StoreOptions, callbacks: NodeCallbacks): Promise<Ad
   const merges = await Merges.open(options.merges).catch((error: unknown) => {
     throw error instanceof MergeFileError ? new OptionsError(error.message) : error;
   });
-  const layout = storeLayout(asNodeId(options.nodeId), gossip ? seeds : [], modules);
+  const layout = storeLayout(asNodeId(options.nodeId), gossip ? seeds : [], modules, options.zone);
   const bytesMax = dataBytesMax(heapBytesMax());
   const settings: StoreSettings = {
     isClusterExisting: options.existingCluster,

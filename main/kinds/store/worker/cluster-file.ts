@@ -13,6 +13,8 @@
  *       clock_store: file                  # sqlite, file, memory
  *       sync: commit                       # commit, group, off
  *       recovery: rebuild                  # rebuild, strict, truncate, salvage
+ *     zones:                               # may be left out; the nodes of each zone
+ *       eu-a: [node-1, node-4]
  *
  * Everything in the file can also be given as flags, and a given flag wins over the file.
  */
@@ -31,6 +33,8 @@ import { consistencyByPrefix } from "../../../../shared/kinds/store/replication/
 import { parseText } from "../../../../shared/text/settings/document.ts";
 import { ScenarioError } from "../../../../shared/text/settings/problem.ts";
 import { parseBySchema } from "../../../../shared/text/settings/shape.ts";
+import { nodeIds, zoneName } from "../../../../shared/text/settings/terms.ts";
+import { listed } from "../../../../shared/text/listed.ts";
 import { OptionsError, readOptionText, type TypedFlags } from "../../../worker/options.ts";
 import { replicationTyped } from "./options.ts";
 
@@ -67,14 +71,19 @@ export const clusterFileSchema = z.strictObject({
     })
     .partial()
     .default({}),
+  zones: z.record(zoneName, nodeIds, "must be like {eu-a: [node-1, node-4], eu-b: [node-2]}").optional(),
 });
 
 /**
  * The options of a node: those of the file at `path`, overridden by the `flags` that were given. Throws OptionsError
  * with a sentence for each mistake in the file.
  */
-export function withClusterFile(path: string, flags: TypedFlags): TypedFlags {
-  const { replication, storage } = read(path);
+export function withClusterFile(
+  path: string,
+  flags: TypedFlags,
+  node: unknown = flags["nodeId"],
+): TypedFlags {
+  const { replication, storage, zones } = read(path);
   const { factor, consistency, async_replication, conflict_resolution, ...settings } = replication;
   const { clock_store: clockStore, ...stores } = storage;
   const n = Number(flags["n"] ?? factor ?? 3);
@@ -86,6 +95,7 @@ export function withClusterFile(path: string, flags: TypedFlags): TypedFlags {
   if (typed === undefined && problem !== null) throw new OptionsError(`${path}: ${problem}`);
   return {
     ...withoutAbsent({ ...stores, clockStore }),
+    ...(zones !== undefined && flags["zone"] === undefined && { zone: zoneOf(String(node), zones, path) }),
     n,
     r: level,
     w: async_replication ? 1 : level,
@@ -99,6 +109,16 @@ export function withClusterFile(path: string, flags: TypedFlags): TypedFlags {
       ...(typeof typed === "string" && withoutAbsent(replicationTyped(typed))),
     },
   };
+}
+
+function zoneOf(node: string, zones: Readonly<Record<string, readonly string[]>>, path: string): string {
+  const found = Object.keys(zones).filter((zone) => zones[zone]!.includes(node));
+  if (found.length === 1) return found[0]!;
+  throw new OptionsError(
+    found.length === 0
+      ? `${path}: "zones" does not list ${node}. Add it to a zone, or give --zone.`
+      : `${path}: "zones" lists ${node} in ${listed(found)}, but a node has only one zone.`,
+  );
 }
 
 function read(path: string): z.infer<typeof clusterFileSchema> {

@@ -8,6 +8,7 @@ import { now } from "../../../time.ts";
 import type { Extension, NodeParts } from "../../../worker/adapter.ts";
 import type { HostHooks } from "../../../worker/host.ts";
 import { recoveryReport } from "../../../worker/node-storage.ts";
+import { OptionsError } from "../../../worker/options.ts";
 import { NamesakeError } from "../../../worker/peers/namesake.ts";
 import type { DataLimit } from "./data-limit.ts";
 import { handleData } from "./data-routes.ts";
@@ -112,6 +113,7 @@ function stepHooks(
     afterStep({ mutations }) {
       manySiblings.observe(mutations);
       if (mutations.length > 0) dataLimit.add(mutations);
+      if (replica.zoneRefusal !== null) return new OptionsError(replica.zoneRefusal);
       return replica.namesakeAt === null ? null : new NamesakeError(node, replica.namesakeAt);
     },
   };

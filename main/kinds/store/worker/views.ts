@@ -168,6 +168,8 @@ export function keys({ node, replica }: Subject, after: string | null, limit: nu
   };
 }
 
+const zoneField = (zone: string | undefined): { zone?: string } => (zone === undefined ? {} : { zone });
+
 /** The whole ring. With a key, also its place and its owners. */
 export function ring({ node, options, replica }: Subject, key: string | null) {
   const { ring } = replica;
@@ -181,7 +183,10 @@ export function ring({ node, options, replica }: Subject, key: string | null) {
     replication_factor: options.n,
     ...located,
     nodes: Object.fromEntries(
-      ring.nodes.map((name) => [name, { virtual_nodes: ring.virtualNodes, share: ring.share(name) }]),
+      ring.nodes.map((name) => [
+        name,
+        { virtual_nodes: ring.virtualNodes, share: ring.share(name), ...zoneField(ring.zones?.[name]) },
+      ]),
     ),
     points: ring.points.map(({ position, node }) => ({ position, node })),
   };
@@ -195,7 +200,10 @@ export function topology({ node, replica }: Subject) {
     epoch,
     settled: replica.isSettled,
     nodes: Object.fromEntries(
-      nodes.map((each) => [each.node, { phase: each.phase, version: each.version, moved_by: each.by }]),
+      nodes.map((each) => [
+        each.node,
+        { phase: each.phase, version: each.version, moved_by: each.by, ...zoneField(each.zone) },
+      ]),
     ),
     moves: moves.map(({ about, kind, phase, keys, waitingFor }) => ({
       about,
@@ -225,6 +233,7 @@ export function status(subject: Subject, { use, advice }: DataLimit) {
     node_id: node,
     address,
     cluster: options.cluster,
+    ...zoneField(options.zone),
     status: replica.hasLeft ? "left" : "alive",
     started_at: startedAt(),
     uptime: duration(uptimeMs()),

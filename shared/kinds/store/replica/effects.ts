@@ -31,6 +31,7 @@ import type { Parts } from "./parts.ts";
 import { createRandom } from "../../../random.ts";
 import type { About, Destination } from "../../../node/types.ts";
 import { internal } from "../../../node/outbox.ts";
+import { isReachable } from "../replication/reach.ts";
 import type { Ring } from "../ring/ring.ts";
 import type { ReplicaConfig } from "./types.ts";
 
@@ -211,6 +212,7 @@ export function strongEffects(
     rare,
     dataBytesMax,
     seeds: parts.seeds,
+    isReachable: (other) => isReachable(parts.view, node, other),
     // Its own sequence, and another one in each life, because names of members are drawn from it.
     random: createRandom(seed + 3 * life),
     send: (to, message) => {

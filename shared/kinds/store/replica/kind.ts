@@ -1,5 +1,6 @@
 /** The store as a kind of node. */
 import { z } from "zod";
+import { given } from "../../../node/agreement.ts";
 import type { NodeKind } from "../../../node/types.ts";
 import { agreementOf, differences } from "../replication/agreement.ts";
 import { assertModulesMayChange } from "../strong/module-change.ts";
@@ -22,10 +23,11 @@ export const store = {
     return new Replica({ ...context, ...settings, seeds }, restoredFrom(disk), now);
   },
   describe: aboutMessage,
-  agreement: ({ virtualNodes, replication, modules = builtInModules }) => ({
+  agreement: ({ virtualNodes, zone, replication, modules = builtInModules }) => ({
     "--kind": "store",
     "--module": userModulesText(modules),
     ...agreementOf({ virtualNodes, n: replication.n, replication }),
+    ...(zone !== undefined && { "--zone": given }),
   }),
   differences,
 } as const satisfies NodeKind<StoreSettings, MessageBody, StoreRequest, StoreCommand>;

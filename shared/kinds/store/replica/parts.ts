@@ -38,6 +38,7 @@ import { Witnesses } from "../replication/rebalance/witnesses.ts";
 import { Start } from "../replication/rebalance/start.ts";
 import { decideStart } from "../replication/rebalance/start-decision.ts";
 import { Records } from "../replication/rebalance/records.ts";
+import { ZoneChanges } from "../replication/rebalance/zone-changes.ts";
 import { OperationLog } from "../replication/operation-log.ts";
 import { problemOf } from "../replication/quorum.ts";
 import { problemOfSettings, replicationDefaults } from "../replication/settings.ts";
@@ -64,6 +65,7 @@ export class Parts {
   readonly seeds: Seeds;
   readonly rebalancer: Rebalancer;
   readonly start: Start;
+  readonly zoneChanges: ZoneChanges;
   readonly missed: MissedPurges;
   readonly purge: TombstonePurge;
   readonly formerMembers: FormerMembers;
@@ -85,7 +87,7 @@ export class Parts {
     const replication = replicationOf(config);
     this.config = replication;
     this.#configuredTimeout = replication.requestTimeout;
-    const { node, address, seeds, life } = config;
+    const { node, address, seeds, life, zone } = config;
     const { conflicts, tombstones } = replication;
     this.store = new KeyStore(restored.keys, {
       conflicts,
@@ -113,7 +115,8 @@ export class Parts {
     });
     this.topology = new Topology(node);
     this.records = new Records(restored.topology);
-    this.placements = new Placements(this.records, config.virtualNodes, replication);
+    this.placements = new Placements(this.records, config.virtualNodes, replication, zone !== undefined);
+    this.zoneChanges = new ZoneChanges(node, zone, this.records);
     const view = new LiveView(node, this);
     this.view = view;
     const common = { node, config: replication, view, store: this.store };
@@ -155,7 +158,8 @@ export class Parts {
       out.send({ node: null, address: seed }, { kind: "PING", sequence: 0, rumours: [] }, aboutMembership),
     );
     const purges = new PurgeHistory(this.store.purgedKeys, restored.purges);
-    const settings = { n: replication.n, virtualNodes: config.virtualNodes, w: replication.w };
+    const withoutZone = { n: replication.n, virtualNodes: config.virtualNodes, w: replication.w };
+    const settings = zone === undefined ? withoutZone : { ...withoutZone, zone };
     const { clock, rebuild: isEmptied = false, refill: mark, ring: recorded } = restored;
     const decision = decideStart(
       {
@@ -165,7 +169,8 @@ export class Parts {
         hasHeldRows: !held.isEmpty,
         isUnflushed,
         mark,
-        ring: recorded,
+        // The releases that recorded no settings had no zones.
+        ring: recorded ?? (restored.topology.length > 0 ? withoutZone : undefined),
       },
       settings,
     );
@@ -175,7 +180,8 @@ export class Parts {
     this.start = new Start({ ...recovery, decision, settings, recorded });
     this.rebalancer = new Rebalancer({
       ...recovery,
-      zone: config.zone,
+      zone,
+      zoneChanges: this.zoneChanges,
       handover: this.handover,
       missed,
       start: this.start,

@@ -105,6 +105,8 @@ export class Readiness {
   *#findObstacles(): Generator<Obstacle> {
     if (this.#isLeaving) return yield { reason: "This node is leaving the cluster.", detail: "" };
     if (!this.#isServing()) yield { reason: "This node does not have its keys yet.", detail: "" };
+    for (const detail of this.#parts.zoneChanges.waitsFor)
+      yield { reason: "This node does not know the zones of all members yet.", detail };
     if (this.#config.gossip) yield* this.#reachObstacles();
     yield* this.#voteObstacles();
   }
@@ -146,7 +148,9 @@ export class Readiness {
       yield { reason: "This node has met Raft groups that were formed separately from its own.", detail: "" };
     for (const group of groups) {
       const { voters } = strongSettingsOf(this.#config.replication.raft);
-      const reason = describeUnreadyMember(group, this.#parts.placements.everybody, voters);
+      const reason = describeUnreadyMember(group, this.#parts.placements.everybody, voters, (node) =>
+        this.#isReachable(node),
+      );
       if (reason !== null) yield { reason, detail: "" };
     }
   }

@@ -29,6 +29,7 @@ import { isCounted } from "../replication/rebalance/records.ts";
 import type { StartReport } from "../replication/rebalance/start.ts";
 import type { ClientRequest, Hint, OperationLogItem, ReplicationConfig } from "../replication/types.ts";
 import type { Ring } from "../ring/ring.ts";
+import type { Zones } from "../ring/zones.ts";
 import { belongsToRaft } from "../tables/modules/strong.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
 import type { LocalSnapshot } from "../cluster-snapshots/cut.ts";
@@ -81,6 +82,7 @@ export interface StoreView {
   /** The nodes on its ring. */
   readonly ring: readonly NodeId[];
   readonly virtualNodes: number;
+  readonly zones?: Zones;
   /** All keys that it holds. */
   readonly keys: readonly (readonly [Key, KeyState])[];
 }
@@ -115,6 +117,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   readonly #strangers = new Map<NodeId, string>();
   #leave: Leave | null = null;
   #hasLeft = false;
+  #zoneRefusal: string | null;
 
   /** Throws a RangeError when the configuration is not valid. */
   constructor(config: ReplicaConfig, restored: Restored, now: TimeMs) {
@@ -144,6 +147,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     });
     this.#applicationEffects = applicationEffects(node, this.#out, rare, this.#parts, destination);
     this.#start = startDetail(config, restored, store.all.size);
+    this.#zoneRefusal = this.#parts.zoneChanges.refusalAtStart(restored.refill);
   }
 
   step(input: Input, now: TimeMs): Output {
@@ -153,7 +157,8 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
         ? (this.#out.lab ?? new StepNotes(this.#config.tracesOptions ?? (() => false)))
         : undefined;
     this.#deadline = undefined;
-    if (!this.#hasLeft) {
+    if (this.#zoneRefusal !== null) this.#start = null;
+    if (!this.#hasLeft && this.#zoneRefusal === null) {
       if (this.#start) this.#begin(this.#start);
       const { membership } = this.#parts;
       const { incarnation, version } = membership;
@@ -191,18 +196,20 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   }
 
   get phase(): NodeCore["phase"] {
+    if (this.#zoneRefusal !== null) return "ended";
     if (this.#leave !== null) return this.#hasLeft ? "ended" : "leaving";
     return this.#readiness.isReady ? "ready" : "starting";
   }
 
   get failure(): string | null {
     const end = this.#leave?.end;
-    return end?.outcome === "failed" ? end.advice : null;
+    return end?.outcome === "failed" ? end.advice : this.#zoneRefusal;
   }
 
   view(): StoreView {
     const members = this.members().map(({ node, status, incarnation }) => ({ node, status, incarnation }));
-    return { members, ring: this.ring.nodes, virtualNodes: this.ring.virtualNodes, keys: [...this.keys] };
+    const { nodes, virtualNodes, zones } = this.ring;
+    return { members, ring: nodes, virtualNodes, ...(zones && { zones }), keys: [...this.keys] };
   }
 
   get incarnation(): number {
@@ -219,6 +226,11 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
    */
   get namesakeAt(): string | null {
     return this.#parts.membership.namesakeAt;
+  }
+
+  /** Why the node must not run with its zone; null when it may. Further inputs have no effect. */
+  get zoneRefusal(): string | null {
+    return this.#zoneRefusal;
   }
 
   /** Null until the node is asked to leave. */
@@ -356,6 +368,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   #nextDeadline(): TimeMs | null {
     if (this.#hasLeft) return null;
     if (this.#start) return this.#out.now;
+    if (this.#zoneRefusal !== null) return null;
     const gossip = this.#config.gossip ? this.#parts.membership.deadline : Infinity;
     this.#partsDeadline ??= this.#parts.deadline;
     const earliest = Math.min(
@@ -520,8 +533,11 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     }
     this.#out.received(envelope as Envelope<typeof body>, about, receivedDetail);
     if (!hasRoomFor(memory, this.#strong.modules, body)) return;
-    this.#envelope = envelope;
     const part = this.#parts.for(kind, body);
+    if (part === rebalancer)
+      this.#zoneRefusal = this.#parts.zoneChanges.refusalBy(body as ReplicationMessage);
+    if (this.#zoneRefusal !== null) return;
+    this.#envelope = envelope;
     if (kind === "READ" && !rebalancer.mayAnswer(body.epoch)) {
       this.#rare.reached("a read not answered for want of data");
     } else if (part && missed.bringsOldKeys(from, kind)) {

@@ -3,7 +3,7 @@
  *
  * A real process has two duties beyond those in shared/node/types:
  * 1. Stop as soon as `Replica.namesakeAt` is not null, and send nothing of that step, because another process has the
- *    right to this node's name.
+ *    right to this node's name. Stop also when `Replica.zoneRefusal` is not null.
  * 2. Give the command `memory` whenever the data reaches another level of the memory that the host has.
  */
 import type { Act, ActAnswer, BroadcastMessage, BroadcastState } from "../broadcast/types.ts";

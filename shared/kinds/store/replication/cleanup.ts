@@ -248,8 +248,9 @@ export class Cleanup {
     const keys = [...items.keys()].filter((key) => store.get(key) === items.get(key));
     if (keys.length === 0) return;
     fx.rare.reached("keys cleaned up");
-    const { nodes, virtualNodes } = placements.ring;
-    for (const key of keys) names.dropped(fx, key, store.get(key), { nodes, virtualNodes, n: config.n });
+    const { nodes, virtualNodes, zones } = placements.ring;
+    const ownership = { nodes, virtualNodes, ...(zones && { zones }), n: config.n };
+    for (const key of keys) names.dropped(fx, key, store.get(key), ownership);
     store.cleanUp(fx, keys, { term: records.epoch, origin: node, replicas: owners });
     this.#dropped += keys.length;
   }
@@ -257,5 +258,7 @@ export class Cleanup {
 
 /** Equal on nodes with the same records. They have the same N and virtual nodes, or they would refuse each other. */
 const fingerprintOf = memoise((records: readonly TopologyRecord[]) =>
-  hashOfHashes(records.map(({ node, phase, version }) => `${node} ${phase} ${version};`)),
+  hashOfHashes(
+    records.map(({ node, phase, version, zone }) => `${node} ${phase} ${version};${zone ? `${zone};` : ""}`),
+  ),
 );

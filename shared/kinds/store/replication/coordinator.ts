@@ -34,6 +34,7 @@ import {
   describeUncheckedRetry,
   tooFewReplicas,
 } from "./quorum.ts";
+import { nearestFirst } from "./reach.ts";
 import { ReadPath } from "./read-path.ts";
 import { RecentRequests } from "./recent-requests.ts";
 import { isTracedWhole, tracedValue } from "../../../events/traced-value.ts";
@@ -89,7 +90,7 @@ export class Coordinator implements ReplicationPart {
     this.#copies = new Copies(options);
     this.#writes = new WritePath(options);
     this.#reads = new ReadPath(options);
-    this.#forwarder = new Forwarder(options.config, options.view);
+    this.#forwarder = new Forwarder(options.node, options.config, options.view);
     this.#early = new EarlyRequests(options.view, options.config);
   }
 
@@ -366,7 +367,7 @@ export class Coordinator implements ReplicationPart {
       fx.rare.reached("a write sent to an owner that is being refilled");
       return decline("has lost its data and is being resynced");
     }
-    if (isOwner && this.#leavesToNextOwner({ request, quorum, placement })) {
+    if (isOwner && this.#leavesToNextOwner(from, { request, quorum, placement })) {
       fx.rare.reached("a request sent to an owner that is starting");
       return decline("is starting, and too few owners have reached it");
     }
@@ -380,15 +381,14 @@ export class Coordinator implements ReplicationPart {
    * A node that returns at a new address is reached by one node after the other, as their DNS caches expire. Until then
    * their answers are lost, so another owner is the better coordinator. The last living owner always tries.
    */
-  #leavesToNextOwner({
-    request,
-    quorum,
-    placement,
-  }: Pick<OperationStart, "request" | "quorum" | "placement">): boolean {
+  #leavesToNextOwner(
+    from: NodeId,
+    { request, quorum, placement }: Pick<OperationStart, "request" | "quorum" | "placement">,
+  ): boolean {
     const heard = placement.owners.filter((owner) => !this.#awaits(owner));
     if (heard.length === placement.owners.length || this.#isSloppy(request)) return false;
     if (heard.length >= (request.op === "get" ? quorum.r : quorum.w)) return false;
-    const able = this.#ownersAble(placement, request);
+    const able = nearestFirst(this.#view, from, this.#ownersAble(placement, request));
     return able.slice(able.indexOf(this.#node) + 1).some((owner) => this.#view.status(owner) === "alive");
   }
 

@@ -4,13 +4,14 @@ import type { KeyState, Version } from "../../../clock/dotted.ts";
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { About } from "../../../node/types.ts";
+import type { Zones } from "../ring/zones.ts";
 import type { ReplicationMessage } from "./messages.ts";
 import type { ConflictStrategy } from "./settings.ts";
 import type { LogEntry, OperationLogItem, OperationOutcome, ReplicationRecord } from "./types.ts";
 
 /** The detail of an event: names and shapes as in shared/kinds/store/trace/names. */
 type EventDetail = Readonly<
-  Record<string, string | number | boolean | readonly (string | readonly string[])[]>
+  Record<string, string | number | boolean | Zones | readonly (string | readonly string[])[]>
 >;
 
 export type NotedFields = Readonly<

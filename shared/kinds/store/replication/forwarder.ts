@@ -2,7 +2,8 @@
  * Forwards requests that reached a node that does not own their key.
  *
  * Such a node may not coordinate, because a coordinator must hold the key (see shared/clock/dotted). So it sends the
- * request to the first owner that it thinks is alive, and passes the answer on. If that owner is leaving, starting
+ * request to the first owner that it thinks is alive, in its own zone if it can, and passes the answer on.
+ * If that owner is leaving, starting
  * or being refilled, or if the request certainly never left, the next owner gets it. But a write that may have arrived
  * is not sent to a second coordinator, because that would make a second, concurrent version. This holds when the first
  * owner is silent, when the connection broke, and when the owner was found dead. A read may always be sent again.
@@ -14,6 +15,7 @@ import type { MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { About } from "../../../node/types.ts";
 import type { ReplicationEffects } from "./effects.ts";
 import { refusal } from "./quorum.ts";
+import { nearestFirst } from "./reach.ts";
 import type { ClientRequest, ClusterView, OperationOutcome, ReplicationConfig } from "./types.ts";
 import type { Shortfall } from "../../../shortfall.ts";
 
@@ -43,12 +45,14 @@ interface Forward {
 }
 
 export class Forwarder {
+  readonly #node: NodeId;
   readonly #config: ReplicationConfig;
   readonly #view: ClusterView;
   readonly #forwards = new Map<RequestId, Forward>();
   #deadline: TimeMs = Infinity;
 
-  constructor(config: ReplicationConfig, view: ClusterView) {
+  constructor(node: NodeId, config: ReplicationConfig, view: ClusterView) {
+    this.#node = node;
     this.#config = config;
     this.#view = view;
   }
@@ -64,7 +68,7 @@ export class Forwarder {
 
   /** The owner that gets the request: the first one that is alive, else the first suspected one. */
   choose(owners: readonly NodeId[], tried: readonly NodeId[] = []): NodeId | undefined {
-    const left = owners.filter((owner) => !tried.includes(owner));
+    const left = nearestFirst(this.#view, this.#node, owners).filter((owner) => !tried.includes(owner));
     return (
       left.find((owner) => this.#view.status(owner) === "alive") ??
       left.find((owner) => this.#view.status(owner) === "suspect")

@@ -130,6 +130,8 @@ export type TopologyMessage =
       /** During moves: the keys that the sender has handed over in its life. Nodes of an older version leave this out. */
       readonly handedOver?: number;
       readonly disks?: readonly string[];
+      /** With `disks`: the zone in which the receiver is a member. */
+      readonly zone?: string;
     } & Notes &
       Groups)
   /**

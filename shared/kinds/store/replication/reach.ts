@@ -20,6 +20,17 @@ export function isReachable(view: ClusterView, self: NodeId, node: NodeId): bool
   return status === "alive" || status === "suspect";
 }
 
+/** The order in which `from` forwards a request to `owners`: first those in its own zone. */
+export function nearestFirst(
+  { ring: { zones } }: ClusterView,
+  from: NodeId,
+  owners: readonly NodeId[],
+): readonly NodeId[] {
+  if (zones === undefined) return owners;
+  const distance = (owner: NodeId): number => Number(zones[owner] !== zones[from]);
+  return owners.toSorted((one, other) => distance(one) - distance(other));
+}
+
 /** The present and new owners that cannot be reached. */
 export function unreachableOwners(view: ClusterView, self: NodeId, { owners, pending }: Placement): NodeId[] {
   const failed = owners.filter((owner) => !isReachable(view, self, owner));

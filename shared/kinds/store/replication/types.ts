@@ -4,6 +4,7 @@ import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { Member } from "../membership/types.ts";
 import type { Ring } from "../ring/ring.ts";
+import type { Zones } from "../ring/zones.ts";
 import type { DataOperation } from "../../../node/types.ts";
 import type { TopologyRecord } from "./rebalance/records.ts";
 import type { RefillMark, RingSettings } from "./rebalance/start-decision.ts";
@@ -313,6 +314,7 @@ export interface PurgedKey {
 export interface Ownership {
   readonly nodes: readonly NodeId[];
   readonly virtualNodes: number;
+  readonly zones?: Zones;
   readonly n: number;
 }
 

@@ -18,7 +18,7 @@ import type { Key, NodeId } from "../../../ids.ts";
 import { none } from "../../../lists.ts";
 import { Cache } from "../../../memoise.ts";
 import { sha256Hex } from "../../../text/sha256.ts";
-import { spreadOverZones, type Zones, zonesAmong } from "./zones.ts";
+import { placesOf, spreadOverZones, type Zones, zonesAmong } from "./zones.ts";
 
 /** Positions on the ring: 0 to ringSize - 1. */
 export const ringSize = 2 ** 32;
@@ -51,7 +51,7 @@ const positionsOf = (node: NodeId, virtualNodes: number) =>
   );
 
 const nameOf = (nodes: readonly NodeId[], zones: Zones | undefined): string =>
-  (zones === undefined ? nodes : nodes.map((node) => `${node}@${zones[node] ?? ""}`)).join(" ");
+  placesOf(nodes, zones).join(" ");
 
 /** Immutable: when a node joins or leaves, there is a new ring. Its points are computed when they are first needed. */
 export class Ring {

@@ -25,6 +25,12 @@ export function zonesAmong(nodes: readonly NodeId[], zones: Zones | undefined): 
   return known.length === 0 ? undefined : Object.fromEntries(known.map((node) => [node, zones[node]!]));
 }
 
+/** Each node with its zone, as in `node-1@eu-a`, for names and fingerprints of rings. */
+export const placesOf = (nodes: readonly NodeId[], zones: Zones | undefined): readonly string[] =>
+  zones === undefined
+    ? nodes
+    : nodes.map((node) => (zones[node] === undefined ? node : `${node}@${zones[node]}`));
+
 /** The nodes of each zone. Nodes without a zone count as one zone, whose name is empty. */
 export const nodesByZone = (nodes: readonly NodeId[], zones: Zones): Map<string, NodeId[]> =>
   Map.groupBy(nodes, (node) => zones[node] ?? "");

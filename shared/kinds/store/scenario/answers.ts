@@ -4,6 +4,7 @@ import { emptyClock } from "../../../clock/vector-clock.ts";
 import type { Key, NodeId, RequestId } from "../../../ids.ts";
 import type { CallAnswer, NodeView } from "../../../scenario/run.types.ts";
 import type { Claim } from "../membership/types.ts";
+import type { Zones } from "../ring/zones.ts";
 import type { TransactionResult } from "../strong/operations.ts";
 
 /** The state of a running node. */
@@ -12,6 +13,7 @@ export interface StoreView extends NodeView {
   /** The nodes on its ring. */
   readonly ring: readonly NodeId[];
   readonly virtualNodes: number;
+  readonly zones?: Zones;
   /** All keys that it holds. */
   readonly keys: readonly (readonly [Key, KeyState])[];
 }

@@ -4,10 +4,14 @@
  * Every node is a member: it begins as a learner, and gets a free vote when it is up to date. A voter that is only dead
  * keeps its vote. A voter whose node left or lost its disk is replaced. Without a replacement, the group shrinks, but
  * not below three voters: when a cluster is stopped node by node, the last disk must not become the only one that counts.
+ *
+ * With zones, a free vote goes to the zone with the fewest voters. Nobody is demoted later, so the vote waits for a
+ * reachable node of that zone to catch up, unless fewer than three would vote meanwhile.
  */
 import { membersOf } from "../raft/quorum.ts";
 import type { Configuration, MemberId } from "../raft/types.ts";
 import type { NodeId } from "../../../ids.ts";
+import type { Zones } from "../ring/zones.ts";
 import { nodeOfMember } from "./charter.ts";
 
 const votersMin = 3;
@@ -22,6 +26,38 @@ export interface Surroundings {
   readonly introduced: ReadonlyMap<NodeId, MemberId>;
   readonly votersMax: number;
   readonly isUpToDate: (member: MemberId) => boolean;
+  /** Absent without zones. */
+  readonly spread?: Spread | undefined;
+}
+
+interface Spread {
+  readonly zones: Zones;
+  readonly isReachable: (node: NodeId) => boolean;
+}
+
+/** The learners that get the free votes now. `nodes` are in the order in which they get a vote. */
+function promotedByZone(
+  voters: readonly MemberId[],
+  ready: readonly MemberId[],
+  { nodes, votersMax }: Pick<Surroundings, "nodes" | "votersMax">,
+  { zones, isReachable }: Spread,
+): MemberId[] {
+  const seated = voters.map(nodeOfMember);
+  const promoted: MemberId[] = [];
+  const learnerOf = (node: NodeId): MemberId | undefined =>
+    ready.find((member) => nodeOfMember(member) === node);
+  const votesBeside = (node: NodeId): number => seated.filter((other) => zones[other] === zones[node]).length;
+  while (seated.length < votersMax) {
+    const free = nodes.filter((node) => !seated.includes(node));
+    const mayWait = voters.length + promoted.length >= votersMin;
+    const candidates = [...free.filter(learnerOf), ...(mayWait ? free.filter(isReachable) : [])];
+    const [next] = candidates.sort((one, other) => votesBeside(one) - votesBeside(other));
+    if (next === undefined) break;
+    seated.push(next);
+    const learner = learnerOf(next);
+    if (learner !== undefined) promoted.push(learner);
+  }
+  return promoted;
 }
 
 /** True when the vote of a node that has left is still to be passed on or given up. `nodes` have not left. */
@@ -40,7 +76,7 @@ export function isVoteMoving(
 /** The next configuration, or null when the present one is right. */
 export function nextConfiguration(
   present: Configuration,
-  { nodes, introduced, votersMax, isUpToDate }: Surroundings,
+  { nodes, introduced, votersMax, isUpToDate, spread }: Surroundings,
 ): Omit<Configuration, "outgoing"> | null {
   const isGone = (member: MemberId): boolean => {
     const node = nodeOfMember(member);
@@ -63,7 +99,9 @@ export function nextConfiguration(
   );
   fill(
     wanted,
-    eligible.flatMap((node) => ready.filter((member) => nodeOfMember(member) === node)),
+    spread === undefined || isPinned
+      ? eligible.flatMap((node) => ready.filter((member) => nodeOfMember(member) === node))
+      : promotedByZone(voters, ready, { nodes, votersMax }, spread),
   );
   fill(isPinned ? wanted : Math.min(wanted, votersMin), present.voters);
 

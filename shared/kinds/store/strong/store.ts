@@ -496,11 +496,13 @@ export class StrongStore {
       node !== this.#fx.node && this.#seenOnRing.has(node) && !nodes.includes(node);
     const placed = new Set(membersOf(log.configuration).map(nodeOfMember));
     for (const node of nodes) if (!placed.has(node)) this.#hello(node, { asks: "" });
+    const { zones } = this.#fx.ring;
     const next = nextConfiguration(log.configuration, {
       nodes,
       introduced: this.#introduced,
       votersMax: this.#options.settings.voters,
       isUpToDate: (member) => leading.isUpToDate(member) && !hasLeft(nodeOfMember(member)),
+      spread: zones && { zones, isReachable: (node) => this.#fx.isReachable(node) },
     });
     if (next !== null) {
       // A voter that leaves stays a learner for one more round. Otherwise it would never hear that its vote has moved.

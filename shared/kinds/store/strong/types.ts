@@ -116,6 +116,8 @@ export interface StrongEffects {
   /** Members that gossip has named, but of which the ring knows nothing yet. */
   readonly unplaced: readonly NodeId[];
   readonly seeds: Pick<Seeds, "silent" | "ask" | "troubleOf">;
+  /** True for a node that is alive or suspected. */
+  isReachable(node: NodeId): boolean;
   random(): number;
   /** A message for a node without a known address is dropped. */
   send(to: NodeId, message: StrongMessage): void;

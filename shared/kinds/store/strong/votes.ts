@@ -1,4 +1,5 @@
 /** Whether a member has caught up with its group, so that the disk of another node may be replaced. */
+import type { NodeId } from "../../../ids.ts";
 import { membersOf } from "../raft/quorum.ts";
 import type { Ring } from "../ring/ring.ts";
 import { nodeOfMember, preferenceOf } from "./charter.ts";
@@ -13,6 +14,7 @@ export function describeUnreadyMember(
   { number, raft, violation }: Group,
   ring: Ring,
   votersMax: number,
+  isReachable: (node: NodeId) => boolean,
 ): string | null {
   const { log, self } = raft;
   const { configuration } = log;
@@ -28,6 +30,7 @@ export function describeUnreadyMember(
     introduced: new Map([[nodeOfMember(self), self]]),
     votersMax,
     isUpToDate: (member) => member === self,
+    spread: ring.zones && { zones: ring.zones, isReachable },
   });
   return next?.voters.includes(self) ? `This node does not have its vote in Raft group ${number} yet.` : null;
 }

@@ -9,7 +9,7 @@ const causes: Readonly<Record<string, string>> = {
   restore: "from a backup",
   "lost clock": "without its clock",
   unflushed: "after an unclean shutdown with --sync off",
-  "changed ring": "with another --n or --virtual-nodes",
+  "changed ring": "with another --n, --virtual-nodes or --zone",
 };
 
 const outcomes: Readonly<Record<string, string>> = {

@@ -9,6 +9,7 @@ import type { raftStatus } from "../../worker/raft-view.ts";
 import type { gossipMembers, status as nodeStatus, topology } from "../../worker/views.ts";
 import { ask, type Progress, type Report } from "./asking.ts";
 import { awaitedCleanup, fullNodes, memoryText, nearlyFullNodes, type Room } from "./room.ts";
+import { zoneLines, zonesOf, zoneWarnings } from "./zones.ts";
 
 export type Topology = ReturnType<typeof topology>;
 export type Members = ReturnType<typeof gossipMembers>;
@@ -18,6 +19,7 @@ type Start = Pick<NodeStatus, "start">;
 
 interface Member extends Room, Start {
   readonly address: string;
+  readonly zone?: string;
   readonly status: string;
   /** Its phase on the ring; null when it has none yet. */
   readonly phase: string | null;
@@ -51,7 +53,16 @@ async function look(client: NodeClient) {
       .map(async ({ node_id, address, status, phase }): Promise<Member> => {
         const own = node_id === ring.node_id ? client : client.at(address);
         const [readiness, room] = await Promise.all([readinessOf(own), statusOf(own, node_id)]);
-        return { node_id, address, status, phase, ...readiness, ...room };
+        const zone = ring.nodes[node_id]?.zone;
+        return {
+          node_id,
+          address,
+          ...(zone !== undefined && { zone }),
+          status,
+          phase,
+          ...readiness,
+          ...room,
+        };
       }),
   );
   const groups = raft.groups.map(({ group, leader, voters }) => ({
@@ -62,6 +73,7 @@ async function look(client: NodeClient) {
   }));
   // From behind a port forward, no other member can be asked, and that says nothing about them.
   const reachesOthers = members.some(({ node_id, ready }) => node_id !== ring.node_id && ready !== null);
+  const zones = zonesOf(members);
   const problems = [
     ...members.flatMap((member) => problemsOf(member, reachesOthers)),
     ...(ring.blocked_joins ?? []).map(describeBlockedJoin),
@@ -78,11 +90,15 @@ async function look(client: NodeClient) {
     healthy: problems.length === 0,
     epoch,
     members,
+    ...(zones && { zones }),
     raft_groups: groups,
     problems,
     warnings: [
       ...missingReplicas(members.length, quorum),
       ...members.flatMap(({ start }) => (isWarning(start) ? start!.message : [])),
+      ...(zones && members.every(({ zone }) => zone !== undefined)
+        ? zoneWarnings(zones, quorum, groups)
+        : []),
       ...nearlyFullNodes(members),
       ...awaitedCleanup(members),
       ...groups.flatMap(({ group, voters, left_voters }) =>
@@ -159,6 +175,7 @@ function linesOf(result: Awaited<ReturnType<typeof look>>): string[] {
   return [
     `${node} knows ${plural(members.length, "member")}:`,
     ...aligned([["NODE", "ADDRESS", "STATUS", "RING", "READY", "MEMORY"], ...rows]),
+    ...zoneLines(result.zones ?? {}),
     ...groups.flatMap(({ group, leader, voters, left_voters: left }) => {
       const present = voters.filter((voter) => !left.includes(voter));
       return leader === null

@@ -7,6 +7,7 @@
 import { asKey, type Key, type NodeId } from "../../../../ids.ts";
 import { MerkleForest, type KeyPosition } from "../../merkle/forest.ts";
 import { emptyHash, hashOfHashes } from "../../merkle/tree.ts";
+import { placesOf } from "../../ring/zones.ts";
 import type { PartOptions } from "../part.ts";
 
 /** Any key will do, because the topology is the same for all keys. */
@@ -21,6 +22,8 @@ export class KeyRanges {
    */
   #walk: readonly NodeId[];
   #nodes: readonly NodeId[];
+  /** The same nodes, each with its zone if it has one. */
+  #places: readonly string[];
   #fingerprint: string | null = null;
   /** The name of the range for each list of owners; null when this node is not an owner. */
   #names = new WeakMap<readonly NodeId[], { readonly range: string | null }>();
@@ -31,6 +34,7 @@ export class KeyRanges {
     this.#options = options;
     this.#walk = this.#presentWalk();
     this.#nodes = this.#walk.toSorted();
+    this.#places = this.#placesOf(this.#nodes);
     this.forest = new MerkleForest({ keys: store.all, place: (key) => this.#place(key), strayed });
     store.watch((key) => this.forest.changed(key));
   }
@@ -50,7 +54,9 @@ export class KeyRanges {
     if (this.isOnRing) return false;
     this.#walk = this.#presentWalk();
     const nodes = this.#walk.toSorted();
-    if (nodes.join() === this.#nodes.join()) return false;
+    const places = this.#placesOf(nodes);
+    if (places.join() === this.#places.join()) return false;
+    this.#places = places;
     this.#nodes = nodes;
     this.#fingerprint = null;
     this.#names = new WeakMap();
@@ -61,7 +67,11 @@ export class KeyRanges {
   /** A fingerprint that is equal on nodes with the same placement of keys. */
   get fingerprint(): string {
     const { config, view } = this.#options;
-    return (this.#fingerprint ??= hashOfHashes([`${config.n}`, `${view.ring.virtualNodes}`, ...this.#nodes]));
+    return (this.#fingerprint ??= hashOfHashes([
+      `${config.n}`,
+      `${view.ring.virtualNodes}`,
+      ...this.#places,
+    ]));
   }
 
   /** The ranges that have keys here and that `peer` owns too, sorted. */
@@ -88,6 +98,10 @@ export class KeyRanges {
   rootOver(ranges: readonly string[]): string {
     if (ranges.length === 0) return emptyHash;
     return hashOfHashes(ranges.flatMap((range) => [range, this.root(range)]));
+  }
+
+  #placesOf(nodes: readonly NodeId[]): readonly string[] {
+    return placesOf(nodes, this.#options.view.ring.zones);
   }
 
   #presentWalk(): readonly NodeId[] {

@@ -5,8 +5,8 @@
  * write it under the old name again. A list of those keys would take the room that the cleanup has made. Instead, the
  * name is limited to the keys that the node owned on the ring of the cleanup. Other keys get another name.
  *
- * So a context gains an entry only when a node writes a key outside those ranges: after the ring has shrunk, or as a
- * stand-in. A cluster that only grows needs no new names.
+ * So a context gains an entry only when a node writes a key outside those ranges: after the ring has shrunk or adopted
+ * zones, or as a stand-in. A cluster that only grows needs no new names.
  *
  * Source: Riak's per-key actor epochs (kv679).
  */
@@ -80,10 +80,10 @@ export class ActorNames {
   }
 }
 
-const ringOf = memoise(({ nodes, virtualNodes }: Ownership) => Ring.of(nodes, virtualNodes));
+const ringOf = memoise(({ nodes, virtualNodes, zones }: Ownership) => Ring.of(nodes, virtualNodes, zones));
 
 /** True when a node owns no key under `later` that it did not own under `earlier`. */
 const isWithin = (later: Ownership, earlier: Ownership): boolean =>
   later.n <= earlier.n &&
   later.virtualNodes === earlier.virtualNodes &&
-  earlier.nodes.every((node) => later.nodes.includes(node));
+  earlier.nodes.every((node) => later.nodes.includes(node) && later.zones?.[node] === earlier.zones?.[node]);

@@ -132,7 +132,9 @@ export class MoveDriver {
     const former = phase === "rebuilding" ? this.#options.start.formerOwners(hasAgreed) : [];
     const mayEnd = phase === "rebuilding" && former.length === 0 && agreement.isEnough;
     const required = mayEnd ? this.#options.start.awaitedSuppliers : former;
-    const { isEnough, missing } = required.length === 0 ? agreement : { isEnough: false, missing: required };
+    const unplaced = this.#options.zoneChanges.awaitedBy(record, (each) => isReachable(view, node, each));
+    const awaited = unplaced.length > 0 ? unplaced : required;
+    const { isEnough, missing } = awaited.length === 0 ? agreement : { isEnough: false, missing: awaited };
     if (!isEnough) move.waitUntil = Infinity;
     else if (move.waitUntil === Infinity) move.waitUntil = fx.now + config.requestTimeout;
     const mayBringOldKeys = phase === "joining" && record.holds === "all" && !this.#options.hasExchanged();
@@ -227,7 +229,7 @@ export class MoveDriver {
     move.progress = { ...progress, phase, epoch: records.epoch, ...keys, waitingFor };
     const isOnRing = isCounted(records.get(progress.about)!);
     const isPartial = progress.kind === "rebuild" && this.#options.start.report?.mayLackWrites;
-    const { zones } = placements.everybody.with(progress.about, move.record.zone);
+    const { zones } = placements.everybody.with(progress.about, this.#options.zone && move.record.zone);
     const detail = { ...move.progress, isOnRing, ...(isPartial && { isPartial }), ...(zones && { zones }) };
     fx.local("move", internal, detail);
   }

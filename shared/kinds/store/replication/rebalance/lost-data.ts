@@ -13,6 +13,7 @@ import type { ReplicationEffects } from "../effects.ts";
 import type { RebalanceOptions } from "./options.ts";
 import { hasData, isCounted, isDisks, recordIn, type TopologyRecord } from "./records.ts";
 import type { Transition } from "./transitions.ts";
+import { boundZoneOf } from "./zone-changes.ts";
 
 interface LostDataOptions extends RebalanceOptions {
   readonly transition: Transition;
@@ -109,13 +110,14 @@ export class LostData {
   }
 }
 
-/** The disks of the sender of `records` that this node knows, if the sender itself does not know them all. */
+/** The disks of the sender of `records` that this node knows, if the sender itself does not know them all, and the zone that it had. */
 export function disksUnknownToSender(
   known: TopologyRecord | undefined,
   records: unknown,
-): { disks?: readonly string[] } {
+): { disks?: readonly string[]; zone?: string } {
   const received = known && recordIn(records, known.node)?.disks;
   const disks = known?.disks;
   const isForgotten = disks?.some((disk) => received?.includes(disk) !== true) === true;
-  return isForgotten ? { disks } : {};
+  const zone = boundZoneOf(known);
+  return isForgotten ? { disks, ...(zone !== undefined && { zone }) } : {};
 }

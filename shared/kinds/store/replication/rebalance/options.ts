@@ -13,10 +13,12 @@ import type { ResyncWaits } from "./resync-waits.ts";
 import type { Witnesses } from "./witnesses.ts";
 import type { HeldRows } from "./held-rows.ts";
 import type { Quarantine } from "./quarantine.ts";
+import type { ZoneChanges } from "./zone-changes.ts";
 
 export interface RebalanceOptions extends PartOptions {
   readonly address: string;
   readonly zone: string | undefined;
+  readonly zoneChanges: ZoneChanges;
   readonly records: Records;
   readonly placements: Placements;
   readonly handover: Handover;

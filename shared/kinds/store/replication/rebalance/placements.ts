@@ -38,6 +38,7 @@
 import { none } from "../../../../lists.ts";
 import type { Key, NodeId } from "../../../../ids.ts";
 import { Ring } from "../../ring/ring.ts";
+import type { Zones } from "../../ring/zones.ts";
 import type { Placement, Quorum } from "../types.ts";
 import { isCounted, isMoving, isEvicted, mayLeave, type Records, type TopologyRecord } from "./records.ts";
 
@@ -56,6 +57,8 @@ export class Placements {
   readonly #virtualNodes: number;
   /** True when one answer is a read quorum that must be fresh. An entering node may not know that it was given up. */
   readonly #skipsEntering: boolean;
+  /** False for a node without a zone. Records may still have zones, after an adoption that was given up. */
+  readonly #usesZones: boolean;
   #revision = -1;
   #ring!: Ring;
   #everybody!: Ring;
@@ -72,7 +75,8 @@ export class Placements {
    */
   #stable = new Map<readonly NodeId[], Placement>();
 
-  constructor(records: Records, virtualNodes: number, quorum?: Quorum) {
+  constructor(records: Records, virtualNodes: number, quorum?: Quorum, usesZones = false) {
+    this.#usesZones = usesZones;
     this.#skipsEntering = quorum?.r === 1 && quorum.w === quorum.n;
     this.#records = records;
     this.#virtualNodes = virtualNodes;
@@ -107,7 +111,7 @@ export class Placements {
   rings(record: TopologyRecord): Rings {
     const { ring } = this;
     if (record.phase === "rebuilding") return { before: ring, after: ring, coming: this.#others };
-    const other = this.#others[this.#moving.indexOf(record)] ?? toggled(ring, record);
+    const other = this.#others[this.#moving.indexOf(record)] ?? this.#toggled(record);
     const isAhead = record.phase === "joining" || record.phase === "leaving";
     return isAhead ? { before: ring, after: other } : { before: other, after: ring };
   }
@@ -142,6 +146,10 @@ export class Placements {
     };
   }
 
+  #toggled(record: TopologyRecord): Ring {
+    return toggled(this.#ring, record, this.#usesZones ? record.zone : undefined);
+  }
+
   #refresh(): void {
     if (this.#records.revision !== this.#revision) this.#follow(this.#records);
   }
@@ -151,22 +159,25 @@ export class Placements {
     this.#known = [];
     this.#stable = new Map();
     const nodes = all.filter(isCounted).map(({ node }) => node);
-    const zones = Object.fromEntries(all.flatMap(({ node, zone }) => (zone ? [[node, zone]] : [])));
+    const zones = this.#usesZones ? zonesIn(all) : undefined;
     this.#ring = Ring.of(nodes, this.#virtualNodes, zones);
     const present = all.filter(({ phase }) => phase !== "left").map(({ node }) => node);
     this.#everybody =
       present.length === nodes.length ? this.#ring : Ring.of(present, this.#virtualNodes, zones);
     const moving = all.filter((record) => isMoving(record) || mayLeave(record));
     this.#moving = moving;
-    this.#others = moving.map((record) => toggled(this.#ring, record));
+    this.#others = moving.map((record) => this.#toggled(record));
     // An evicted node is gone, or was not refilled before it left.
     const lost = all.filter((record) => record.phase === "rebuilding" || isEvicted(record));
     this.#rebuilding = new Set(lost.map(({ node }) => node));
   }
 }
 
+const zonesIn = (records: readonly TopologyRecord[]): Zones =>
+  Object.fromEntries(records.flatMap(({ node, zone }) => (zone === undefined ? [] : [[node, zone]])));
+
 /** The ring without the move, if the ring already includes it; otherwise the ring with the move. */
-function toggled(ring: Ring, { node, phase, zone }: TopologyRecord): Ring {
+function toggled(ring: Ring, { node, phase }: TopologyRecord, zone: string | undefined): Ring {
   switch (phase) {
     case "joining":
     case "exiting":

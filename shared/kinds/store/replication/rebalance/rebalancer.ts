@@ -14,6 +14,7 @@
  * - The join of a node that seems dead is given up by a vote (./abandoned-joins).
  * - A node that lost data keeps its place and is refilled (./lost-data). The first nodes have nobody to let them in
  *   (./bootstrap). All changes of a phase are listed in ./transitions.
+ * - A cluster that adopts zones has further rules (./zone-changes).
  * - Moves wait for each other. Before a move changes the counting ring, it waits for each reachable move that is ahead
  *   of it: first those that are entering or exiting, then by name. The report of an owner carries its records, so two
  *   moves with a common owner learn of each other there. A leaving node also asks all nodes in reach. Only if two
@@ -118,7 +119,8 @@ export class Rebalancer implements ReplicationPart {
 
   /** One sentence for each thing that this node's place in the ring waits for. */
   get waitsFor(): readonly string[] {
-    const { node, view } = this.#options;
+    const { node, view, zoneChanges } = this.#options;
+    if (zoneChanges.unknown.length > 0) return zoneChanges.waitsFor;
     const move = this.#driver.progress.find(({ about, kind }) => about === node && kind !== "leave");
     const absent = move?.waitingFor.filter((other) => !isReachable(view, node, other)) ?? [];
     const others = [...this.#bootstrap.waitsFor, ...this.#abandoned.blocked.map(describeBlockedJoin)];
@@ -217,6 +219,7 @@ export class Rebalancer implements ReplicationPart {
     if (isCounted(own) && !this.#hasExchanged) return;
     // The others may have given its join up. A leave and a restart would outrank that, so the join must end first.
     if (own.phase === "entering") return;
+    if (own.zone !== undefined && isReturning(own) && this.#options.start.isRingChanged) return;
     if (!isCounted(own)) this.#transition(fx, "left", "leave");
     else if (!hasData(own)) this.#transition(fx, "leaving", "leave", { by: this.#successors()[0] });
     else if (own.phase !== "leaving") this.#transition(fx, "leaving", "leave");
@@ -420,6 +423,11 @@ export class Rebalancer implements ReplicationPart {
     const known = records.all;
     const news = (Array.isArray(received) ? received : []).filter((record) => records.learn(record));
     if (news.length > 0) this.#changed(fx);
+    if (this.#own === before && isRefilled(before) && this.#options.zoneChanges.hasChangedSince(known)) {
+      fx.rare.reached("a member's zone changed under a serving node");
+      this.#transition(fx, "rebuilding", "changed ring", { holds: "all" });
+      before = this.#own;
+    }
     if (isVeto(before, this.#own!)) before = this.#own!;
     if (this.#own !== before) return this.#lostData.onNewerRecord(fx);
     const isComing = before.phase === "joining" || isReturning(before);

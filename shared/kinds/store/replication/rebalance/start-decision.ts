@@ -12,6 +12,8 @@ export interface RingSettings {
   readonly n: number;
   readonly virtualNodes: number;
   readonly w: number;
+  /** This node's zone. Those of the others are in their records. */
+  readonly zone?: string;
 }
 
 /** Stays in the folder until the node is refilled, so that a start after a crash goes on with the same work. */
@@ -54,7 +56,8 @@ export interface StartDecision {
 
 export function decideStart(folder: FolderFacts, settings: RingSettings): StartDecision {
   const { ring = settings, isEmptied, hasHeldRows = false, isUnflushed = false } = folder;
-  const isChanged = ring.n !== settings.n || ring.virtualNodes !== settings.virtualNodes;
+  const isChanged =
+    ring.n !== settings.n || ring.virtualNodes !== settings.virtualNodes || ring.zone !== settings.zone;
   const formerW = Math.min(ring.w, folder.mark?.formerW ?? Infinity);
   const mark = isChanged ? { formerRing: ring, ...folder.mark, formerW } : folder.mark;
   const hasLost = isEmptied || mark?.cause !== undefined;

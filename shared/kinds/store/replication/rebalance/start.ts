@@ -95,6 +95,11 @@ export class Start {
     return this.#mark?.cause !== undefined;
   }
 
+  /** True from a start with other settings of the ring until the node is refilled. */
+  get isRingChanged(): boolean {
+    return this.#mark?.formerW !== undefined;
+  }
+
   /** True while a resync of another node from this one would miss keys that may come into use. */
   get holdsKeysBack(): boolean {
     const { held } = this.#options;
@@ -140,7 +145,7 @@ export class Start {
       if (decision.hasLost) purges.save(fx);
       else purges.addUnlisted(fx);
     }
-    const names = ["n", "virtualNodes", "w"] as const;
+    const names = ["n", "virtualNodes", "w", "zone"] as const;
     if (names.some((name) => recorded?.[name] !== settings[name])) fx.record({ kind: "ring", settings });
     if (mark !== undefined) this.#keep(fx, mark);
     if (needsNewName) writer.startNewActorEpoch(fx);
@@ -149,10 +154,12 @@ export class Start {
       this.#say(fx, { reasons, needsNewName, needsRefill, ...(isHolding && { oldKeys: "held back" }) });
   }
 
-  /** After a change of the ring's settings, a node with all its data returns to its place like one of a whole cluster. */
+  /** After a change of the ring's settings, a node with all its data returns to its place like one of a whole cluster. Any other only announces its zone. */
   followRing(fx: ReplicationEffects, transition: Transition): void {
-    if (this.#mark?.formerW !== undefined && hasData(this.#own))
-      transition(fx, "rebuilding", "changed ring", { holds: "all" });
+    const own = this.#own;
+    if (this.isRingChanged && hasData(own)) transition(fx, "rebuilding", "changed ring", { holds: "all" });
+    else if (own.zone !== this.#options.settings.zone)
+      transition(fx, own.phase, "changed ring", { holds: own.holds });
   }
 
   /** Decides about old keys as far as the peers have answered. `agrees`: a peer has the same records as this node. */
@@ -324,7 +331,11 @@ export class Start {
     const { config, records } = this.#options;
     const former = this.#mark?.formerRing;
     if (former === undefined) return (key) => ring.owners(key, config.n);
-    const before = Ring.of(ring.nodes, former.virtualNodes);
+    const before = Ring.of(
+      ring.nodes,
+      former.virtualNodes,
+      former.zone === undefined ? undefined : ring.zones,
+    );
     return (key) => [
       ...before.owners(key, former.n),
       ...ring.owners(key, config.n).filter((owner) => records.get(owner)!.holds === undefined),

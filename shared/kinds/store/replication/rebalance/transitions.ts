@@ -39,7 +39,12 @@ export const transitions = {
   restart: { serving: "serving", leaving: "serving" },
   "back while evicted": { leaving: "rebuilding" },
   rejoin: { ...toJoining, rebuilding: "joining" },
-  "changed ring": { entering: "rebuilding", serving: "rebuilding", rebuilding: "rebuilding" },
+  "changed ring": {
+    joining: "joining",
+    entering: "rebuilding",
+    serving: "rebuilding",
+    rebuilding: "rebuilding",
+  },
   "lost data": { ...toRebuilding, ...toJoining },
   leave: { ...toLeaving, joining: "left", exiting: "left", left: "left" },
   evicted: { ...toLeaving, entering: "leaving", leaving: "leaving", exiting: "exiting", joining: "left" },

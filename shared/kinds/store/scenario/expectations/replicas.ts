@@ -56,9 +56,13 @@ export const judgeMoved: Judge<"moved"> = (value, { record }) => {
 /** The ring that all running nodes have; null when they differ. */
 export function commonRing(views: readonly NodeView[]): Ring | null {
   const running = views.filter((view) => view.running) as StoreView[];
-  const [first, ...others] = running.map((view) => `${view.virtualNodes} ${[...view.ring].sort().join()}`);
-  if (first === undefined || others.some((other) => other !== first)) return null;
-  return Ring.of(running[0]!.ring, running[0]!.virtualNodes);
+  const [first, ...others] = running.map(({ ring, virtualNodes, zones }) =>
+    Ring.of(ring, virtualNodes, zones),
+  );
+  if (first === undefined) return null;
+  return others.every(({ name, virtualNodes }) => name === first.name && virtualNodes === first.virtualNodes)
+    ? first
+    : null;
 }
 
 /** The share of `keys` keys whose first owner changes, on the ring and with SHA-256 modulo the number of nodes. */

@@ -1,0 +1,69 @@
+/** What `lightcone cluster status` says about zones: their nodes, and whether the cluster survives the loss of each. */
+import type { Quorum } from "../../../../../shared/kinds/store/replication/types.ts";
+import { listed } from "../../../../../shared/text/listed.ts";
+import { plural } from "../../../../../shared/text/phrases.ts";
+
+/** The nodes of each zone. */
+export type ZoneMembers = Readonly<Record<string, readonly string[]>>;
+
+interface Group {
+  readonly group: number;
+  readonly voters: readonly string[];
+}
+
+/** Undefined for a cluster without zones. */
+export function zonesOf(members: readonly { node_id: string; zone?: string }[]): ZoneMembers | undefined {
+  const zones = Map.groupBy(
+    members.filter(({ zone }) => zone !== undefined),
+    ({ zone }) => zone!,
+  );
+  if (zones.size === 0) return undefined;
+  return Object.fromEntries(
+    [...zones.keys()].sort().map((zone) => [zone, zones.get(zone)!.map(({ node_id }) => node_id)]),
+  );
+}
+
+export const zoneLines = (zones: ZoneMembers): string[] =>
+  Object.entries(zones).map(([zone, nodes]) => `Zone ${zone} has ${listed(nodes)}.`);
+
+export const zoneWarnings = (zones: ZoneMembers, quorum: Quorum, groups: readonly Group[]): string[] => [
+  ...lostQuorums(zones, quorum),
+  ...groups.flatMap((group) => lostMajorities(zones, group)),
+  ...imbalance(zones, quorum),
+];
+
+const sizesOf = (zones: ZoneMembers): number[] => Object.values(zones).map(({ length }) => length);
+/** The number of nodes if no zone had more than `most`. */
+const countUpTo = (sizes: readonly number[], most: number): number =>
+  sizes.reduce((sum, size) => sum + Math.min(size, most), 0);
+
+function lostQuorums(zones: ZoneMembers, { n, r, w }: Quorum): string[] {
+  const sizes = sizesOf(zones);
+  const replicas = Math.min(n, countUpTo(sizes, n));
+  let most = 1;
+  while (countUpTo(sizes, most) < replicas) most += 1;
+  return Object.entries(zones).flatMap(([zone, { length }]) => {
+    const held = Math.min(length, most);
+    const unmet = Object.entries({ R: r, W: w }).filter(([, needed]) => replicas - held < needed);
+    if (unmet.length === 0) return [];
+    const quorums = listed(unmet.map(([name, needed]) => `${name} = ${needed}`));
+    return `Zone ${zone} has up to ${held} of a key's ${plural(replicas, "replica")}, so its loss would leave too few for ${quorums}.`;
+  });
+}
+
+const lostMajorities = (zones: ZoneMembers, { group, voters }: Group): string[] =>
+  Object.entries(zones).flatMap(([zone, nodes]) => {
+    const held = voters.filter((voter) => nodes.includes(voter)).length;
+    if (held === 0 || 2 * held < voters.length) return [];
+    return `Zone ${zone} has ${held} of the ${plural(voters.length, "voter")} of Raft group ${group}, so its loss would leave no majority. POST /api/v1/raft/voters chooses other voters.`;
+  });
+
+/** A difference of one node cannot always be avoided. With N nodes or fewer, each stores all keys anyway. */
+function imbalance(zones: ZoneMembers, { n }: Quorum): string[] {
+  const bySize = Object.entries(zones).sort(([, one], [, other]) => one.length - other.length);
+  const [[small, { length: fewest }], [large, { length: most }]] = [bySize[0]!, bySize.at(-1)!];
+  if (most < 2 * fewest || most - fewest < 2 || countUpTo(sizesOf(zones), most) <= n) return [];
+  return [
+    `The zones are very unequal: ${large} has ${most} nodes, and ${small} has ${fewest}. The nodes of a small zone store more keys, so add nodes to ${small}.`,
+  ];
+}
