@@ -17,6 +17,7 @@ import { startCores } from "./cores/starts.ts";
 import { treeCores } from "./cores/trees.ts";
 import type { BrokenCore } from "./cores/types.ts";
 import { versionCores } from "./cores/versions.ts";
+import { zoneCores } from "./cores/zones.ts";
 
 export const brokenCores: readonly BrokenCore[] = [
   ...versionCores,
@@ -28,6 +29,7 @@ export const brokenCores: readonly BrokenCore[] = [
   ...lastingCores,
   ...startCores,
   ...cleanupCores,
+  ...zoneCores,
   ...raftCores,
   ...snapshotCores,
 ];

@@ -21,6 +21,7 @@ import { recoveryStores } from "./stores/recovery.ts";
 import { runtimeStores } from "./stores/runtime.ts";
 import { snapshotStores } from "./stores/snapshots.ts";
 import type { BrokenStore } from "./stores/types.ts";
+import { zoneStores } from "./stores/zones.ts";
 
 export const brokenStores: readonly BrokenStore[] = [
   ...logReadingStores,
@@ -37,4 +38,5 @@ export const brokenStores: readonly BrokenStore[] = [
   ...ringStores,
   ...runtimeStores,
   ...bodyStores,
+  ...zoneStores,
 ];

@@ -5,8 +5,10 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { closing } from "../../../main/files/with-file.ts";
 import { readLog } from "../../../main/kinds/store/library/log.ts";
+import { storeLayout } from "../../../main/kinds/store/storage/layout.ts";
 import { openNodeDatabaseForReading } from "../../../main/storage/node-database.ts";
 import { NodeStore, type NodeStoreOptions } from "../../../main/storage/node-store.ts";
+import { asNodeId } from "../../../shared/ids.ts";
 import { entry } from "./entries.ts";
 import { batchOf, restoredOf, storeOptions, withSeed } from "./store-options.ts";
 
@@ -56,6 +58,27 @@ describe.each(["sqlite", "file"] as const)("with stores of kind %s", (kind) => {
     );
     return dir;
   }
+
+  it("has a format of its own from before the first write with a zone, until no row depends on zones", () => {
+    const [dir, settings] = [folder(), { n: 3, virtualNodes: 150, w: 2 }];
+    const layoutWith = (zone?: string) => ({
+      hasZones: storeLayout(asNodeId("A"), [], undefined, zone).hasZones,
+    });
+    closing(open(dir, layoutWith("eu-a")), (store) => {
+      store.beginLife(1);
+      expect(formatOf(killed(dir))).toBe(6);
+      store.commit(batchOf({ kind: "ring", settings: { ...settings, zone: "eu-a" } }));
+    });
+    const store = open(dir, layoutWith());
+    store.beginLife(2);
+    expect(formatOf(killed(dir))).toBe(6);
+    const limit = { nodes: [], n: 3, virtualNodes: 150, zones: { [asNodeId("A")]: "eu-a" } };
+    store.commit(batchOf({ kind: "actors", names: [{ name: asNodeId("A"), limit }] }));
+    store.commit(batchOf({ kind: "ring", settings }));
+    expect(formatOf(killed(dir))).toBe(6);
+    store.commit(batchOf({ kind: "actors", names: null }));
+    expect(formatOf(killed(dir))).toBe(4);
+  });
 
   it("is marked as unflushed from before the first write until the final flush", () => {
     const dir = folder();

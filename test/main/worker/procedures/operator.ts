@@ -26,8 +26,8 @@ export interface Setup {
 
 export class Operator {
   readonly clients: Clients;
-  /** The flags and the program of each start from now on. */
-  readonly settings: { n: number; virtualNodes?: number; entry: string };
+  /** The flags and the program of each start from now on. Nodes go to their number of `zones` in turn. */
+  readonly settings: { n: number; virtualNodes?: number; zones?: number; entry: string };
   readonly #cluster = new TestCluster();
   /** The newest process of each member. */
   readonly #nodes = new Map<string, TestNode>();
@@ -110,7 +110,7 @@ export class Operator {
     for (const node of this.#nodes.values()) if (node.id === id || this.#isHarmed) this.#oracle.read(node);
     this.#isHarmed = false;
     const { nodes, hasPurges, hasRepairs } = this.#setup;
-    const { n, virtualNodes, entry } = this.settings;
+    const { n, virtualNodes, zones, entry } = this.settings;
     const quorum = Math.floor(n / 2) + 1;
     const replication = {
       conflicts,
@@ -130,6 +130,7 @@ export class Operator {
       `--w=${quorum}`,
       `--replication=${JSON.stringify(replication)}`,
       ...(virtualNodes === undefined ? [] : [`--virtual-nodes=${virtualNodes}`]),
+      ...(zones === undefined ? [] : [`--zone=zone-${Number(id.split("-")[1]) % zones}`]),
       ...this.others(id).map((other) => `--seed-node=127.0.0.1:${this.#ports.get(other)}`),
       ...(this.#setup.flags ?? []),
       ...more,

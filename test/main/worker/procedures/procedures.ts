@@ -153,6 +153,13 @@ export const combinable = {
     nodes: 6,
     run: (operator) => changeSettings(operator, { virtualNodes: (operator.settings.virtualNodes ?? 0) + 4 }),
   },
+  "the adoption of zones": {
+    nodes: 6,
+    async run(operator, id) {
+      await roundWithout(operator, id);
+      await changeSettings(operator, { zones: 3 });
+    },
+  },
   "a lower and a higher --n": {
     nodes: 4,
     async run(operator, id) {
@@ -259,6 +266,16 @@ export const procedures = {
       await operator.kill(id);
       operator.damage(id, "cleanup");
       await recover(operator, id, "salvage");
+    },
+  },
+  "the adoption of zones between cleanups": {
+    nodes: 4,
+    async run(operator, id) {
+      await joinAndCleanUp(operator, id);
+      await changeSettings(operator, { zones: 3 });
+      await operator.clients.during(() => operator.command(id, "cluster", "cleanup"));
+      // The others then write the keys that they have cleaned up, with zones and without.
+      await combinable["a decommission"].run(operator, operator.members.at(-1)!);
     },
   },
   "the upgrade of a cluster that 0.8.0 has cleaned up": {

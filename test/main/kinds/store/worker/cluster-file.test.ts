@@ -20,6 +20,23 @@ function optionsOf(yaml: string | Buffer, flags: Readonly<Record<string, unknown
   return parseStoreOptions({ ...least, ...withClusterFile(path, flags) });
 }
 
+describe("its zones", () => {
+  const yaml = "zones: { eu-a: [node-1, node-4], eu-b: [node-2, node-4] }";
+
+  it("give each node its own, unless it has --zone", () => {
+    expect(optionsOf(yaml, { nodeId: "node-2" }).zone).toBe("eu-b");
+    expect(optionsOf(yaml, { nodeId: "node-3", zone: "eu-c" }).zone).toBe("eu-c");
+  });
+
+  it.each([
+    [{ nodeId: "node-3" }, '"zones" does not list node-3. Add it to a zone, or give --zone.'],
+    [{ nodeId: "node-4" }, '"zones" lists node-4 in eu-a and eu-b, but a node has only one zone.'],
+    [{ zone: "eu a" }, '--zone must be 1 to 63 letters, digits, dots, dashes or underscores, not "eu a".'],
+  ])("refuse %o", (flags, sentence) => {
+    expect(() => optionsOf(yaml, flags)).toThrow(sentence);
+  });
+});
+
 describe("what it says", () => {
   it("is what flags say", () => {
     const yaml = `

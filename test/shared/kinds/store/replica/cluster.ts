@@ -58,6 +58,7 @@ export class Cluster {
   modules: readonly Module[] = builtInModules;
   durability: LogDurability = "synced";
   virtualNodes = 150;
+  zones: Record<string, string | undefined> = {};
   /** Fields that messages lose on their way, as if an earlier release had sent them. */
   unknownFields: readonly string[] = [];
   /** Changes each message on its way, for the same purpose. */
@@ -119,6 +120,7 @@ export class Cluster {
       isClusterExisting,
       gossip: true,
       virtualNodes: this.virtualNodes,
+      zone: this.zones[name],
       membership: membershipPresets[this.#preset],
       replication: { ...this.#quorum, ...this.#settings, requestTimeout: 1_000 },
       seed: this.machines.size,

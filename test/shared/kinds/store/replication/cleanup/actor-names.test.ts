@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { asKey, asNodeId } from "../../../../../../shared/ids.ts";
 import { ActorNames } from "../../../../../../shared/kinds/store/replication/cleanup/actor-names.ts";
 import { Ring } from "../../../../../../shared/kinds/store/ring/ring.ts";
+import type { Zones } from "../../../../../../shared/kinds/store/ring/zones.ts";
 import { Effects } from "../effects.ts";
 
 const node = asNodeId("A");
@@ -12,6 +13,7 @@ interface Stage {
   readonly others: readonly string[];
   readonly n?: number;
   readonly virtualNodes?: number;
+  readonly zones?: Zones | undefined;
   /** It also writes the keys that it does not own. */
   readonly standsIn?: boolean;
 }
@@ -21,10 +23,10 @@ function play(stages: readonly Stage[]): Record<string, number>[] {
   const fx = new Effects(node);
   const contexts = keys.map((): Record<string, number> => ({}));
   const forgotten = new Set<string>();
-  for (const [life, { others, n = 1, virtualNodes = 10, standsIn }] of stages.entries()) {
+  for (const [life, { others, n = 1, virtualNodes = 10, zones, standsIn }] of stages.entries()) {
     const saved = fx.records.findLast((record) => record.kind === "actors")?.names ?? [{ name: node }];
     const names = new ActorNames(node, life * 1_000, saved);
-    const ring = Ring.of([node, ...others.map(asNodeId)], virtualNodes);
+    const ring = Ring.of([node, ...others.map(asNodeId)], virtualNodes, zones);
     for (const [index, key] of keys.entries()) {
       const context = contexts[index]!;
       const isOwner = ring.owners(key, n).includes(node);
@@ -34,18 +36,33 @@ function play(stages: readonly Stage[]): Record<string, number>[] {
         context[name] = 1;
       }
       if (isOwner) continue;
-      names.dropped(fx, key, { context, versions: [] }, { nodes: ring.nodes, n, virtualNodes });
+      names.dropped(
+        fx,
+        key,
+        { context, versions: [] },
+        { nodes: ring.nodes, n, virtualNodes, ...(ring.zones && { zones: ring.zones }) },
+      );
       for (const name of Object.keys(context)) forgotten.add(`${name} ${key}`);
     }
   }
   return contexts;
 }
 
+const layout = (zones: string): Zones =>
+  Object.fromEntries(["A", "B", "C", "D", "E"].map((each, index) => [each, zones[index]!]));
+
+it("a cleanup with zones does not allow the keys that one without them has dropped", () => {
+  const plain = { others: ["B", "C", "D"], n: 2 };
+  const zoned = { ...plain, zones: layout("aabbc") };
+  expect(() => play([{ others: [] }, plain, zoned, { ...zoned, standsIn: true }])).not.toThrow();
+});
+
 it("no key is written under a name whose writes of it were dropped", () => {
   const stage = fc.record({
     others: fc.subarray(["B", "C", "D", "E"]),
     n: fc.constantFrom(1, 2),
     virtualNodes: fc.constantFrom(10, 10, 20),
+    zones: fc.constantFrom<Zones | undefined>(undefined, layout("aabbc"), layout("ababb")),
     standsIn: fc.boolean(),
   });
   fc.assert(

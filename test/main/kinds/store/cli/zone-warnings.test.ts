@@ -1,0 +1,57 @@
+import * as fc from "fast-check";
+import { expect, it } from "vitest";
+import { zoneWarnings } from "../../../../../main/kinds/store/cli/cluster/zones.ts";
+import { asNodeId } from "../../../../../shared/ids.ts";
+import { Ring } from "../../../../../shared/kinds/store/ring/ring.ts";
+
+const usual = { n: 3, r: 2, w: 2 };
+const zonesOf = (...sizes: number[]) =>
+  Object.fromEntries(
+    sizes.map((length, index) => [
+      "abcd"[index]!,
+      Array.from({ length }, (_, at) => asNodeId(`${"abcd"[index]}${at}`)),
+    ]),
+  );
+
+it("names exactly the zones whose loss leaves some key without a quorum", () => {
+  const sizes = fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 1, maxLength: 4 });
+  fc.assert(
+    fc.property(sizes, fc.integer({ min: 1, max: 5 }), (each, n) => {
+      const [zones, majority] = [zonesOf(...each), Math.floor(n / 2) + 1];
+      const zoneOf = Object.fromEntries(
+        Object.values(zones)
+          .flat()
+          .map((node) => [node, node[0]!]),
+      );
+      const ring = Ring.of(Object.values(zones).flat(), 150, zoneOf);
+      const isFatal = (zone: string) =>
+        ring.points.some(
+          ({ position }) =>
+            ring.ownersAt(position, n).filter((owner) => zoneOf[owner] !== zone).length < majority,
+        );
+      const warned = zoneWarnings(zones, { n, r: majority, w: majority }, []).flatMap(
+        (line) => /^Zone (.)/.exec(line)?.[1] ?? [],
+      );
+      expect(warned).toEqual(Object.keys(zones).filter(isFatal));
+    }),
+    { numRuns: 40 },
+  );
+});
+
+it("warns of a zone with half of a group's voters", () => {
+  const groups = [
+    { group: 0, voters: ["a0", "a1", "b0", "b1", "c0"] },
+    { group: 1, voters: ["a0", "a1", "b0", "c0"] },
+  ];
+  expect(zoneWarnings(zonesOf(2, 2, 2), usual, groups)).toEqual([
+    "Zone a has 2 of the 4 voters of Raft group 1, so its loss would leave no majority. POST /api/v1/raft/voters chooses other voters.",
+  ]);
+});
+
+it("warns of very unequal zones only", () => {
+  for (const zones of [zonesOf(2, 1, 1), zonesOf(5, 3, 4)])
+    expect(zoneWarnings(zones, usual, [])).toEqual([]);
+  expect(zoneWarnings(zonesOf(2, 4, 3), usual, [])).toEqual([
+    "The zones are very unequal: b has 4 nodes, and a has 2. The nodes of a small zone store more keys, so add nodes to a.",
+  ]);
+});

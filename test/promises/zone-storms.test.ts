@@ -1,0 +1,8 @@
+/** One seed of each storm with zones. ./zone-storms.long.test.ts has 250 of each. */
+import { expect, it } from "vitest";
+import { sweepOver } from "../sweep.ts";
+import { complaintsOf, zoneStorms } from "./zone-storms.ts";
+
+it.each(sweepOver(zoneStorms.toReversed(), 4))("$storm with $variant", (storm) => {
+  expect(complaintsOf(storm, 1)).toEqual([]);
+});
