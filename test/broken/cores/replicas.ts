@@ -147,7 +147,7 @@ export const replicaCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/kinds/store/replication/rebalance/placements.ts",
-        find: "this.#others = moving.map((record) => toggled(this.#ring, record));",
+        find: "this.#others = moving.map((record) => this.#toggled(record));",
         put: "this.#others = [];",
       },
     ],

@@ -158,7 +158,7 @@ export const lastCopyStores: readonly BrokenStore[] = [
   {
     name: "format-is-not-lowered",
     rule: "A rollback is possible once it has",
-    edits: [{ file: marks, find: "!this.#mustAskPeers()", put: "false" }],
+    edits: [{ file: marks, find: "this.#neededFormat() < this.#format", put: "false" }],
     ...inMarks("has a higher format"),
   },
   {
