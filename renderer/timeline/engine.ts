@@ -37,6 +37,7 @@ import type { Unread } from "./paint/paint-unread.ts";
 import { Tracks } from "./lanes/tracks.ts";
 import { pxOf, valueAt } from "./navigation/view.ts";
 import type { EngineInput, SeenClock } from "./types.ts";
+import { zonesOf } from "../../shared/trace/zones.ts";
 
 export interface Sheets {
   readonly root: HTMLElement;
@@ -496,6 +497,7 @@ export class Engine {
       width,
       height,
       nameOf: (node) => this.nameOf(node),
+      zones: zonesOf(this.#input.eventLog),
       em: tokens.size,
       foot: tokens.size * (hasFoot ? 2.4 : 0.4),
       hasNotes: annotations.notes.length > 0,

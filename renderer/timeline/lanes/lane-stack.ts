@@ -3,7 +3,7 @@ import type { Lanes } from "../../../shared/contract/annotations.ts";
 import type { NodeId } from "../../../shared/ids.ts";
 import { arranged } from "./lanes.ts";
 import { type Layout, layoutLanes, type PartitionBand, shifted, type Size } from "./layout.ts";
-import { orderLanes } from "../../../shared/trace/faults/sides.ts";
+import { byZones, orderLanes } from "../../../shared/trace/faults/sides.ts";
 
 export class LaneStack {
   readonly #still = window.matchMedia("(prefers-reduced-motion: reduce)");
@@ -23,7 +23,7 @@ export class LaneStack {
     lanes: Lanes,
     size: Omit<Size, "scroll">,
   ): Layout {
-    this.order = arranged(orderLanes(nodes, cut?.groups ?? null), lanes);
+    this.order = arranged(orderLanes(byZones(nodes, size.zones ?? new Map()), cut?.groups ?? null), lanes);
     const shown = this.order.filter((node) => !lanes.hidden.includes(node));
     const lay = () => layoutLanes(shown, { ...size, scroll: this.scroll }, lanes);
     let layout = lay();

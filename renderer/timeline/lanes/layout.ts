@@ -14,6 +14,7 @@ export interface Row {
   /** The place among all rows. The lanes of a collapsed group have the same. */
   readonly index: number;
   readonly group: Group | null;
+  readonly zone: string | undefined;
   readonly isPinned: boolean;
   readonly isInSight: boolean;
   /** The scroll position at which the row is in the middle. */
@@ -32,6 +33,8 @@ export interface Layout {
   readonly height: number;
   /** Width of the part on the left with the names of the nodes. */
   readonly gutter: number;
+  /** The part of the gutter with the zones, at its left edge. */
+  readonly zones: number;
   /** The part of the gutter that is left of the names of groups. */
   readonly names: number;
   /** From the top: the axis, the lab's flags, the notes if there are any, and from `top` on the lanes. */
@@ -64,6 +67,8 @@ export interface Size extends BoxSize {
   readonly hasNotes?: boolean;
   /** The name of a lane, where it is not the id of its node. */
   readonly nameOf?: (node: NodeId) => string;
+  /** The zone of each node. */
+  readonly zones?: ReadonlyMap<string, string>;
 }
 
 /** Most observers for which stripes are drawn. */
@@ -81,7 +86,9 @@ function frameOf(nodes: readonly NodeId[], size: Size, { groups }: Lanes) {
   const axisBottom = Math.round(em * 1.75);
   const flagsBottom = axisBottom + Math.round(em * 1.65);
   const longest = Math.max(6, ...nodes.map((node) => lettersWide(nameOf(node))));
-  const names = Math.round(Math.min(em * 13, em * 3.2 + longest * em * 0.62));
+  const letters = Math.max(0, ...nodes.map((node) => size.zones?.get(node)?.length ?? 0));
+  const zones = letters === 0 ? 0 : Math.round(em * (1.5 + Math.min(12, letters) * 0.56));
+  const names = zones + Math.round(Math.min(em * 13, em * 3.2 + longest * em * 0.62));
   const gutter =
     names + Math.round(Math.min(12, Math.max(0, ...groups.map(({ name }) => name.length + 1))) * em * 0.52);
   return {
@@ -90,6 +97,7 @@ function frameOf(nodes: readonly NodeId[], size: Size, { groups }: Lanes) {
     axisBottom,
     flagsBottom,
     top: flagsBottom + (hasNotes ? Math.round(em * 1.7) : 0),
+    zones,
     names,
     gutter,
   };
@@ -132,6 +140,7 @@ export function layoutLanes(
     const top = frame.top + (isAbove && fixed > 0 ? fixed - 0.45 : place) * lane;
     return {
       ...seat,
+      zone: seat.group?.collapsed === true ? undefined : size.zones?.get(seat.node),
       isInSight: !isAbove && top + lane * 0.8 < height,
       scrollTo: (seat.index - (fixed + fitting - 1) / 2) * lane,
       top,

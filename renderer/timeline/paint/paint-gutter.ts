@@ -22,15 +22,19 @@ export function paintGutter(picture: Picture): void {
     const above = layout.rows[index - 1];
     if (above?.index === row.index) continue;
     const isBelowPins = above?.isPinned === true && !row.isPinned;
+    const left = above?.zone === row.zone && !isBelowPins ? layout.zones : 0;
     ctx.fillStyle = isBelowPins ? tokens.text3 : tokens.line;
     if (isBelowPins || (index > 0 && layout.lane > tokens.size * 2))
-      ctx.fillRect(0, Math.round(row.top), isBelowPins ? layout.width : layout.gutter, 1);
+      ctx.fillRect(left, Math.round(row.top), (isBelowPins ? layout.width : layout.gutter) - left, 1);
     const side = partition === null ? -1 : sideOf(partition.groups, row.node);
     if (side >= 0)
       fillRect(ctx, tokens.cut, [0, row.top, tokens.stroke * 2, layout.lane], side % 2 === 0 ? 1 : 0.45);
-    if (row.isPinned) paintPin(picture, row);
+    if (row.zone !== above?.zone) paintZone(picture, layout.rows.slice(index));
     if (row.group !== null) paintBracket(picture, row, above?.group !== row.group);
+    ctx.translate(layout.zones, 0);
+    if (row.isPinned) paintPin(picture, row);
     if (row.index % namedEvery === 0) paintName(picture, row);
+    ctx.translate(-layout.zones, 0);
   }
   paintScrollBar(picture);
 }
@@ -43,7 +47,7 @@ function paintName(picture: Picture, row: Row): void {
   const isSelected = selection?.kind === "node" && mates.some(({ node }) => node === selection.node);
   ctx.fillStyle = isSelected ? tokens.accent : tokens.text;
   setFont(ctx, `600 ${Math.max(em * 0.75, Math.min(em, layout.lane * 0.7))}px ${tokens.font}`);
-  const room = layout.names - em * 2.5;
+  const room = layout.names - layout.zones - em * 2.5;
   ctx.fillText(
     mates.length > 1 ? `${mates.length} nodes` : fittedName(picture, row, room),
     em * 1.9,
@@ -85,6 +89,20 @@ function paintBracket({ ctx, layout, tokens }: Picture, row: Row, isFirst: boole
   if (!isFirst) return;
   setFont(ctx, `550 ${tokens.size * 0.82}px ${tokens.font}`);
   ctx.fillText(cutToFit(ctx, row.group!.name, layout.gutter - layout.names - 2), layout.names, row.y);
+}
+
+/** Paints the name of the first row's zone, and a bracket around the rows that follow in that zone. */
+function paintZone({ ctx, layout, tokens }: Picture, rows: readonly Row[]): void {
+  const { zone, top } = rows[0]!;
+  if (zone === undefined) return;
+  const { bottom } = rows.find((_, index) => rows[index + 1]?.zone !== zone)!;
+  const [em, inset] = [tokens.size, Math.min(tokens.size * 0.4, layout.lane * 0.15)];
+  const [x, height] = [layout.zones - em * 0.2, bottom - top - 2 * inset];
+  fillRect(ctx, tokens.text3, [x, top + inset, 1, height]);
+  for (const y of [top + inset, bottom - inset]) fillRect(ctx, tokens.text3, [x, y, em * 0.35, 1]);
+  setFont(ctx, `600 ${em * 0.9}px ${tokens.font}`);
+  ctx.fillStyle = tokens.text3;
+  ctx.fillText(cutToFit(ctx, zone, x - em), em * 0.7, (top + bottom) / 2);
 }
 
 function paintScrollBar({ ctx, layout, tokens }: Picture): void {
@@ -131,7 +149,7 @@ function paintOpinion(picture: Picture, row: Row): void {
   ctx.font = `500 ${tokens.size * 0.72}px ${tokens.font}`;
   ctx.fillStyle = counts.dead > 0 ? tokens.dead : isBad ? tokens.suspect : tokens.text3;
   const y = Math.min((row.stripeTop + row.bottom) / 2, row.bottom - tokens.size * 0.5);
-  ctx.fillText(text, tokens.size * 0.9, y, layout.names - tokens.size * 1.2);
+  ctx.fillText(text, tokens.size * 0.9, y, layout.names - layout.zones - tokens.size * 1.2);
 }
 
 /** Writes the state of a node below its name, at the right end of the view, unless it is simply running. */

@@ -4,7 +4,7 @@ import type { NodeId, RequestId, TimeMs } from "../../../shared/ids.ts";
 import { timeAt } from "../../../shared/pictures/story/axis.ts";
 import { type Beyond, beyondOf } from "../../../shared/pictures/story/picture/beyond.ts";
 import { type Picture, pictureOf } from "../../../shared/pictures/story/picture/picture.ts";
-import type { Lane } from "../../../shared/pictures/story/picture/rows.ts";
+import { type Lane, laneOf } from "../../../shared/pictures/story/picture/rows.ts";
 import type { Measure } from "../../../shared/pictures/drawing/shapes.ts";
 import { type Focus, plotOf } from "../../../shared/pictures/story/picture/sheet.ts";
 import {
@@ -161,10 +161,9 @@ function lanesOf(story: Story, order: readonly NodeId[], lanes: Annotations["lan
   const rows = Map.groupBy(shown, (node) =>
     groupOf(lanes, node)?.collapsed === true ? groupOf(lanes, node)! : node,
   );
-  return [...rows].map(([row, nodes]) => ({
-    name: typeof row === "string" ? story.nameOf(row) : row.name,
-    nodes,
-  }));
+  return [...rows].map(([row, nodes]) =>
+    typeof row === "string" ? laneOf(story, row, story.nameOf(row)) : { name: row.name, nodes },
+  );
 }
 
 function focusOf({

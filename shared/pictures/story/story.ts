@@ -16,7 +16,7 @@ import type { RecordedEvent } from "../../events/event.ts";
 import { wasByHand } from "../../trace/hand.ts";
 import { blindSpot } from "../../trace/gaps.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
-import { bySides } from "../../trace/faults/sides.ts";
+import { bySides, byZones } from "../../trace/faults/sides.ts";
 import { laneName } from "../../trace/imported/sketched.ts";
 import { eventsOfKey } from "../../trace/search/subjects.ts";
 import { detailOf } from "../../events/typed.ts";
@@ -44,6 +44,7 @@ import { spanBarsOf } from "./written.ts";
 import { blindnessOf } from "../../trace/outside.ts";
 import { awaitedBy } from "../../trace/clients/awaited.ts";
 import { withClient } from "./clients.ts";
+import { zonesOf } from "../../trace/zones.ts";
 
 /** `newFrom` and `isStrong`: see `Chosen`. */
 export const valuesOf = (
@@ -85,8 +86,9 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
     return event === undefined || fault.kind === "traitor" || chosen.hides?.(event) !== true;
   });
   const sidesAt = style.sidesAt?.(eventLog, chosen) ?? Infinity;
+  const zones = zonesOf(eventLog);
   const order = bySides(
-    nodes,
+    byZones(nodes, zones),
     timed.flatMap(({ fault, begin }) =>
       fault.kind === "partition" && begin.at <= sidesAt ? [fault.groups] : [],
     ),
@@ -163,6 +165,7 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
       (look.ordersByBytes && blindnessOf(eventLog, chosen.from, chosen.to) !== null),
     nodes,
     order,
+    ...(zones.size > 0 && { zones }),
     nameOf: (node) => laneName(eventLog, node),
     tones: new Map(nodes.map((node) => [node, nodeTone(node, eventLog.lanes)])),
     marks,
@@ -197,6 +200,7 @@ const asJson = (story: Story): Record<keyof Story, unknown> => ({
   numbers: [...(story.numbers ?? [])],
   nameOf: story.nodes.map(story.nameOf),
   tones: [...story.tones],
+  zones: [...(story.zones ?? [])],
   markOf: [...story.markOf.keys()],
 });
 

@@ -275,8 +275,10 @@ export interface Story {
   readonly isDemonstration?: true;
   /** The nodes in natural order, or that of their sketch or trace, without those that were removed before the story begins. */
   readonly nodes: readonly NodeId[];
-  /** The same from top to bottom, sorted by the sides of the latest partition. */
+  /** The same from top to bottom, sorted by the sides of the latest partition, and within those by zone. */
   readonly order: readonly NodeId[];
+  /** The zone of each node, in a cluster with zones. */
+  readonly zones?: ReadonlyMap<string, string>;
   /** The name of a lane. Only in a sketch or an import does it differ from the id of its node. */
   readonly nameOf: (node: NodeId) => string;
   readonly tones: ReadonlyMap<NodeId, NodeTone>;

@@ -43,6 +43,13 @@ export function orderLanes(
     .map(({ node }) => node);
 }
 
+/** The nodes of each zone together. The zones keep the order of their first nodes. */
+export const byZones = <Node extends string>(
+  nodes: readonly Node[],
+  zones: ReadonlyMap<string, string>,
+): readonly Node[] =>
+  zones.size === 0 ? nodes : [...Map.groupBy(nodes, (node) => zones.get(node)).values()].flat();
+
 type Sides = readonly (readonly NodeId[])[];
 
 /**

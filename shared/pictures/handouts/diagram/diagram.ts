@@ -34,6 +34,7 @@ import { type Caption, placedCaptions } from "./steps.ts";
 import { beginningAt } from "./strip.ts";
 import { stripStories } from "./strip-keys.ts";
 import { relabel, withNamedArrows } from "./extra-labels.ts";
+import { laneOf } from "../../story/picture/rows.ts";
 
 export interface DiagramSource extends StorySource {
   readonly title: string;
@@ -117,7 +118,7 @@ function storyDiagramOf(source: DiagramSource, wish: DiagramWish, measure: Measu
   const partStory = partStoryOf(source, wish);
   const forPaper = (told: Story) => withNamedArrows(beginningAt(told, partStory.from));
   const story = forPaper(partStory.story);
-  const lanes = story.order.map((node) => ({ name: story.nameOf(node), nodes: [node] }));
+  const lanes = story.order.map((node) => laneOf(story, node, story.nameOf(node)));
   const book: Book = {
     eventLog,
     partStory: wish.isUntimed === true ? withoutConditions(eventLog, partStory) : partStory,

@@ -19,6 +19,7 @@ import { nameLines, namesLeft, type Paper } from "./layout.ts";
 import { em, fonts } from "./sizes.ts";
 import type { Strip } from "./strip.ts";
 import { fittedClients } from "../../story/picture/draw-names.ts";
+import { drawZones, zonesWidth } from "../../story/picture/draw-zones.ts";
 
 /** The numbers of the marks whose messages go on in a later strip, by the id of each mark's first event. */
 export type Numbers = ReadonlyMap<number, number>;
@@ -34,19 +35,22 @@ const angleMin = 0.35;
 
 export function drawNames(sheet: Sheet, paper: Paper): Shape[] {
   const { rows, taken, plot } = sheet;
-  const named = (lines: readonly string[], y: number, isHighlighted: boolean): Shape[] => {
+  const named = (lines: readonly string[], y: number, isHighlighted: boolean, indent = 0): Shape[] => {
     const font = isHighlighted ? fonts.name : fonts.quiet;
     const top = y - heightOf(lines, font) / 2;
     // Without the space between lines, so that a long label may begin above a name.
     taken.push({ left: 0, right: plot.left, top: top + em * 0.2, bottom: y * 2 - top - em * 0.2 });
-    return paragraph(lines, namesLeft, top, font, isHighlighted ? "text" : "text-3");
+    return paragraph(lines, namesLeft + indent, top, font, isHighlighted ? "text" : "text-3");
   };
+  const zones = zonesWidth(paper.lanes, fonts.quiet, paper.measure);
+  if (zones > 0) taken.push({ left: 0, right: namesLeft + zones, top: rows.top, bottom: plot.bottom });
   return [
+    ...drawZones(rows, paper, namesLeft, fonts.quiet),
     ...fittedClients(sheet, fonts.quiet, plot.left - namesLeft).flatMap(({ text, y }) =>
       named([text], y, false),
     ),
     ...rows.rows.flatMap(({ name, nodes, y }) =>
-      nodes.length === 1 ? named(nameLines(name, paper), y, true) : named([name], y, false),
+      nodes.length === 1 ? named(nameLines(name, paper), y, true, zones) : named([name], y, false, zones),
     ),
   ];
 }

@@ -9,6 +9,7 @@ import { em, fonts } from "./sizes.ts";
 import type { Strip } from "./strip.ts";
 import { stackBars, type StackedBars } from "../../story/picture/client-rows.ts";
 import { namedClients } from "../../story/clients.ts";
+import { zonesWidth } from "../../story/picture/draw-zones.ts";
 
 /** What all strips of a diagram share. */
 export interface Paper {
@@ -78,11 +79,17 @@ export function paperOf(story: Story, lanes: readonly Lane[], width: number, mea
     Math.min(Math.max(forRoles, forNumbers), width / 4),
     Math.min(forValues, width / 7),
   );
-  return { width, measure, lanes, left: namesLeft + widest + em * 0.8, behind };
+  return {
+    width,
+    measure,
+    lanes,
+    left: namesLeft + zonesWidth(lanes, fonts.quiet, measure) + widest + em * 0.8,
+    behind,
+  };
 }
 
-export const nameLines = (name: string, { left, measure }: Paper): string[] =>
-  wrap(name, fonts.name, left - namesLeft, measure);
+export const nameLines = (name: string, { left, lanes, measure }: Paper): string[] =>
+  wrap(name, fonts.name, left - namesLeft - zonesWidth(lanes, fonts.quiet, measure), measure);
 
 /** The pixels between the first and the last mark of a full strip. */
 export const roomOf = ({ width, left, behind }: Paper): number =>

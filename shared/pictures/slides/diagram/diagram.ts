@@ -1,7 +1,7 @@
 /** A space-time diagram on a slide: a story that fits its room as a whole, with one thing loud. */
 import type { NodeId } from "../../../ids.ts";
 import { type Picture, pictureOf } from "../../story/picture/picture.ts";
-import { type Lane, slideRowsOf } from "../../story/picture/rows.ts";
+import { type Lane, laneOf, slideRowsOf } from "../../story/picture/rows.ts";
 import { type Frame, plotOf, type SlideFrame } from "../../story/picture/sheet.ts";
 import { descriptionOf } from "../../story/summary.ts";
 import type { Story } from "../../story/types.ts";
@@ -69,7 +69,7 @@ export class Diagram implements Figure {
     this.#script = script;
     this.story = staged(tell(eventLog, script), script);
     this.#whole = whole.all.length > eventLog.all.length ? staged(tell(whole, script), script) : this.story;
-    this.#lanes = script.lanes ?? this.#whole.order.map((node) => ({ name: node, nodes: [node] }));
+    this.#lanes = script.lanes ?? this.#whole.order.map((node) => laneOf(this.#whole, node));
     this.#clients = [...new Set(this.#whole.bars.flatMap(({ client }) => client ?? []))];
     this.cards = cardsOf(eventLog, script, this.nodes);
   }

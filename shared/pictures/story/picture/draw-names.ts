@@ -4,6 +4,7 @@ import type { Row } from "./rows.ts";
 import { type Font, horizontalLine, type Shape } from "../../drawing/shapes.ts";
 import { clientFont, type Frame, laneFont, type Sheet } from "./sheet.ts";
 import { textAt } from "../../drawing/text.ts";
+import { drawZones, zoneFont, zonesWidth } from "./draw-zones.ts";
 
 /** The names cover whatever reaches beyond the left edge. */
 export function namesOf(sheet: Sheet): Shape[] {
@@ -14,6 +15,7 @@ export function namesOf(sheet: Sheet): Shape[] {
     fill: "surface",
   });
   const font = sheet.font(1.05, 450);
+  const indent = zonesWidth(frame.lanes, zoneFont(em), frame.measure);
   const clients = fittedClients(sheet, font, plot.left - em * 1.7).map(({ text, y }) =>
     textAt([em * 1.5, y], { text, font, fill: "text-3" }),
   );
@@ -21,7 +23,8 @@ export function namesOf(sheet: Sheet): Shape[] {
     cover(0, plot.left),
     cover(plot.right + em * 0.6, frame.width),
     ...clients,
-    ...rows.rows.flatMap((row) => nameOf(sheet, row)),
+    ...drawZones(rows, frame, em * 1.5, zoneFont(em)),
+    ...rows.rows.flatMap((row) => nameOf(sheet, row, indent)),
   ];
 }
 
@@ -35,18 +38,18 @@ export function fittedClients(
   return clients.map(({ name, y }) => ({ text: fitted(name, font, room, frame, clients), y }));
 }
 
-function nameOf(sheet: Sheet, { name, nodes, y }: Row): Shape[] {
+function nameOf(sheet: Sheet, { name, nodes, y }: Row, indent: number): Shape[] {
   const { em, frame, plot } = sheet;
   const isOne = nodes.length === 1;
   const font = sheet.font(Math.min(1.1, sheet.rows.pitch / em / 1.1), isOne ? 600 : 450);
-  const text = fitted(name, font, plot.left - em * 3.6, frame);
-  const at = [em * 3.1, y] as const;
+  const text = fitted(name, font, plot.left - indent - em * 3.6, frame);
+  const at = [indent + em * 3.1, y] as const;
   if (!isOne) return [textAt(at, { text, font, fill: "text-3" })];
   const target = { kind: "node", node: nodes[0]! } as const;
   return [
     {
       kind: "circle",
-      centre: [em * 2.1, y],
+      centre: [indent + em * 2.1, y],
       radius: font.size * 0.42,
       fill: sheet.story.tones.get(nodes[0]!)!,
       target,
@@ -73,18 +76,25 @@ function fitted(
 /** On a slide the names are large. They take their room before any label does. */
 export function slideNamesOf({ em, rows, plot, frame, taken, thin }: Sheet): Shape[] {
   const left = em * 1.8;
-  const named = (name: string, y: number, font: Font, fill: string): Shape => {
+  const named = (name: string, y: number, font: Font, fill: string, indent = 0): Shape => {
     taken.push({ left, right: plot.left, top: y - font.size * 0.65, bottom: y + font.size * 0.65 });
-    return textAt([left, y], { text: fitted(name, font, plot.left - em * 2.7, frame), font, fill });
+    return textAt([left + indent, y], {
+      text: fitted(name, font, plot.left - indent - em * 2.7, frame),
+      font,
+      fill,
+    });
   };
+  const zones = zonesWidth(frame.lanes, zoneFont(em), frame.measure);
+  if (zones > 0) taken.push({ left, right: left + zones, top: rows.top, bottom: plot.bottom });
   const rule = horizontalLine(left, plot.right, rows.top, { stroke: "line", width: thin * 0.6 });
   return [
     ...(rows.top === 0 ? [] : [rule]),
+    ...drawZones(rows, frame, left, zoneFont(em)),
     ...(rows.clients ?? []).map(({ name, y }) => named(name, y, clientFont(em), "text-3")),
     ...rows.rows.flatMap(({ name, lines = [name], y }) => {
       const step = laneFont(em).size * 1.2;
       return (lines.length * step < rows.pitch ? lines : [name]).map((line, index, { length }) =>
-        named(line, y + (index - (length - 1) / 2) * step, laneFont(em), "text"),
+        named(line, y + (index - (length - 1) / 2) * step, laneFont(em), "text", zones),
       );
     }),
   ];

@@ -9,7 +9,15 @@ export interface Lane {
   /** The lines of its name on a slide, if its author has broken it. */
   readonly lines?: readonly string[] | undefined;
   readonly nodes: readonly NodeId[];
+  readonly zone?: string | undefined;
 }
+
+/** The lane of one node. */
+export const laneOf = ({ zones }: Story, node: NodeId, name: string = node): Lane => ({
+  name,
+  nodes: [node],
+  ...(zones?.has(node) === true && { zone: zones.get(node) }),
+});
 
 export interface Row extends Lane {
   readonly y: number;

@@ -7,6 +7,7 @@ import { type Lane, type Rows, slideRowsOf, withSpanRoom } from "./rows.ts";
 import type { Box, Font, Measure, Point, Shape } from "../../drawing/shapes.ts";
 import { readableZoom, type Stretch, stretchOf } from "./stretch.ts";
 import { heights, rowsOf } from "./window-rows.ts";
+import { zoneFont, zonesWidth } from "./draw-zones.ts";
 
 /** What the person asked about. It is drawn loud. */
 export interface Focus {
@@ -102,19 +103,21 @@ export const clientFont = (em: number): Font => ({ size: em * 1.05, weight: 450 
 
 /** The part of the picture right of the lanes' names. */
 export function plotOf({ lanes, em, measure, width, height, slide }: Omit<Frame, "left" | "unit">): Box {
+  const zones = zonesWidth(lanes, zoneFont(em), measure);
   if (slide !== undefined) {
     const names = [
       ...lanes.flatMap(({ name, lines }) => lines ?? name).map((line) => measure(line, laneFont(em))),
       ...slide.clients.map((name) => measure(name, clientFont(em))),
     ];
-    const left = Math.min(width / 3, em * 2.8 + Math.max(em, ...names));
+    const left = zones + Math.min(width / 3, em * 2.8 + Math.max(em, ...names));
     return { left, top: 0, right: width - em * 1.8, bottom: height };
   }
   const widest = Math.max(
     em * 3.4,
     ...lanes.map(({ name }) => measure(name, { size: em * 1.1, weight: 600 })),
   );
-  return { left: Math.min(width * 0.3, widest + em * 4.3), top: 0, right: width - em * 1.5, bottom: height };
+  const left = zones + Math.min(width * 0.3, widest + em * 4.3);
+  return { left, top: 0, right: width - em * 1.5, bottom: height };
 }
 
 /** Later layers cover earlier ones. */

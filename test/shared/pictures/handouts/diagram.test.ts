@@ -8,9 +8,10 @@ import type { DiagramSource } from "../../../../shared/pictures/handouts/diagram
 import { diagramHandoutOf } from "../../../../shared/pictures/handouts/handout.ts";
 import type { Press } from "../../../../shared/pictures/handouts/press.ts";
 import { Causality } from "../../../../shared/trace/order/causality.ts";
-import type { EventLog } from "../../../../shared/trace/event-log.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { played } from "../../explain/causes/played.ts";
 import { exported, lesson, sample } from "../../formats/export/sessions.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { sweepOver } from "../../../sweep.ts";
 import { wrongOrders } from "./order.ts";
 import { readDiagram, svgPage, tikzPages } from "./reader.ts";
@@ -153,4 +154,14 @@ it("goes on over pages, or in one tall picture", async () => {
   expect(all.text).not.toContain("truncated here");
   expect([one.pages, one.flaws]).toEqual([1, []]);
   expect(one.signs).toHaveLength(all.signs.length);
+});
+
+it("groups the lanes of a cluster with zones, and names each zone once", async () => {
+  const lab = new DrivenLab();
+  await lab.call("cluster.new", { nodes: 4, n: 4, zones: ["eu-a", "eu-b"], preset: "lab" });
+  await lab.call("data.put", { node: "node-1", key: "cart", value: "tea", w: 4 });
+  const { words, flaws } = await read(sourceOf(EventLog.of(lab.recorded())));
+  const names = words.map(({ text }) => text).filter((text) => /^(node-\d|eu-.)$/.test(text));
+  expect(names).toEqual(["eu-a", "eu-b", "node-1", "node-3", "node-2", "node-4"]);
+  expect(flaws).toEqual([]);
 });
