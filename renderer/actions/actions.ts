@@ -1,5 +1,5 @@
 /**
- * The actions on a node, a link or the network. Each is declared once. The keys, the palette, the lab bar and the
+ * The actions on a node, a link, a zone or the network. Each is declared once. The keys, the palette, the lab bar and the
  * context menus of the map and the timeline use these declarations.
  */
 import type { CommandName, CommandParams, LabState } from "../../shared/contract/contract.ts";
@@ -14,12 +14,13 @@ import { kindWith } from "../base/kind-views.ts";
 type CallOf<Name extends CommandName> = { readonly command: Name; readonly params: CommandParams<Name> };
 type Acts =
   | FaultCommand
-  | Exclude<Extract<CommandName, `${"raft" | "hand"}.${string}`>, "hand.steps" | "hand.continue">;
+  | Exclude<Extract<CommandName, `${"raft" | "hand" | "zone"}.${string}`>, "hand.steps" | "hand.continue">;
 export type Call = { [Name in Acts]: CallOf<Name> }[Acts];
 
 export type Target =
   | { readonly kind: "node"; readonly node: string }
   | { readonly kind: "link"; readonly from: string; readonly to: string }
+  | { readonly kind: "zone"; readonly zone: string }
   | { readonly kind: "network" };
 
 export interface Action {
@@ -51,7 +52,8 @@ export interface Action {
   readonly calls: readonly Call[];
 }
 
-export const isResume = ({ calls }: Action): boolean => calls[0]?.command === "node.resume";
+export const isResume = ({ calls }: Action): boolean =>
+  calls[0]?.command === "node.resume" || calls[0]?.command === "zone.resume";
 
 /** The part of the lab's state that decides which actions are possible. */
 export interface Lab extends Pick<LabState, "nodes" | "links" | "isSimulated" | "joined"> {
@@ -97,6 +99,8 @@ function declaredFor(target: Target, lab: Lab): readonly Action[] {
       return [...nodeActions(target.node, lab), ...clockActions(target.node, lab)];
     case "link":
       return linkActions(target.from, target.to, lab);
+    case "zone":
+      return zoneActions(target.zone, lab);
     case "network":
       return networkActions(lab);
   }
@@ -385,6 +389,75 @@ function linkActions(a: string, b: string, lab: Lab): readonly Action[] {
       isHarmless: true,
       problem: isImpaired(there) || isImpaired(back) ? null : "The link is neither slow nor lossy.",
       calls: [setAll(bothWays, unimpaired)],
+    },
+  ];
+}
+
+/** The zones that have a node, in the order of their first nodes. */
+export const zonesOfLab = (lab: Pick<Lab, "nodes"> | null): string[] => [
+  ...new Set(lab?.nodes.flatMap(({ zone }) => zone ?? [])),
+];
+
+function zoneActions(zone: string, { nodes, links }: Lab): readonly Action[] {
+  const own = nodes.filter((node) => node.zone === zone);
+  const has = (...statuses: NodeStatus[]) => own.some(({ status }) => statuses.includes(status));
+  const isOwn = (node: string) => own.some(({ id }) => id === node);
+  const across = links.filter(({ from, to }) => isOwn(from) !== isOwn(to));
+  const hasProcess = has(...withProcess);
+  const isPaused = has("paused") && !has("running");
+  const notRunning = `No node of ${zone} is running.`;
+  const named = (verb: string) => ({ title: `${verb} zone ${zone}`, label: `${verb} all its nodes`, verb });
+  return [
+    {
+      id: "zone.kill",
+      ...named("Kill"),
+      group: "run",
+      keywords: "crash outage datacenter",
+      isDanger: true,
+      problem: hasProcess ? null : notRunning,
+      calls: [{ command: "zone.kill", params: { zone } }],
+    },
+    {
+      id: "zone.pause",
+      ...named(isPaused ? "Resume" : "Pause"),
+      group: "run",
+      keywords: "freeze resume datacenter",
+      isHarmless: isPaused,
+      problem: has("running", "paused") ? null : notRunning,
+      calls: [{ command: isPaused ? "zone.resume" : "zone.pause", params: { zone } }],
+    },
+    {
+      id: "zone.restart",
+      ...named(hasProcess ? "Restart" : "Start"),
+      group: "run",
+      keywords: "start again restart datacenter",
+      isHarmless: !hasProcess,
+      problem: has("starting") ? `A node of ${zone} is starting already.` : null,
+      calls: [{ command: "zone.restart", params: { zone } }],
+    },
+    {
+      id: "zone.isolate",
+      title: `Cut off zone ${zone}`,
+      label: "Cut off from the other zones",
+      group: "network",
+      keywords: "partition isolate outage datacenter",
+      problem:
+        across.length === 0
+          ? `${zone} is the only zone.`
+          : across.every(({ settings }) => settings.blocked)
+            ? `${zone} is already cut off.`
+            : null,
+      calls: [{ command: "zone.isolate", params: { zone } }],
+    },
+    {
+      id: "zone.add",
+      title: `Add a node in zone ${zone}`,
+      label: "Add a node to it",
+      group: "end",
+      keywords: "join grow",
+      isHarmless: true,
+      problem: null,
+      calls: [{ command: "node.add", params: { zone } }],
     },
   ];
 }

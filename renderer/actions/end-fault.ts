@@ -2,8 +2,8 @@
 import { liveDiskFaultSchema } from "../../shared/contract/storage.ts";
 import type { DiskDetail } from "../../shared/faults/describe-disk.ts";
 import { endsOf } from "../../shared/trace/faults/labels.ts";
-import type { Fault } from "../../shared/trace/faults/in-force.ts";
 import { type Action, actionsFor, type Call, type Lab, setAll, unimpaired, withRefusal } from "./actions.ts";
+import type { ShownFault } from "./zone-faults.ts";
 
 export type Ending = Pick<Action, "title" | "problem" | "refusal" | "calls">;
 
@@ -14,12 +14,12 @@ const by = (title: string, call: Call, problem: string | null = null): Ending =>
 });
 
 /** Null for the faults that only a scenario makes and ends, such as message rules without a name. */
-export function endingOf(fault: Fault, lab: Lab): Ending | null {
+export function endingOf(fault: ShownFault, lab: Lab): Ending | null {
   const ending = declaredEnding(fault, lab);
   return ending && withRefusal(ending, lab);
 }
 
-function declaredEnding(fault: Fault, lab: Lab): Ending | null {
+function declaredEnding(fault: ShownFault, lab: Lab): Ending | null {
   switch (fault.kind) {
     case "partition": {
       const cut = new Set(fault.partition.cut);
@@ -42,6 +42,11 @@ function declaredEnding(fault: Fault, lab: Lab): Ending | null {
       const { node, status } = fault;
       if (status === "paused") return by(`Resume ${node}`, { command: "node.resume", params: { node } });
       return actionsFor({ kind: "node", node }, lab).find(({ id }) => id === "node.restart")!;
+    }
+    case "zone": {
+      const { zone, status } = fault;
+      if (status === "paused") return by(`Resume zone ${zone}`, { command: "zone.resume", params: { zone } });
+      return actionsFor({ kind: "zone", zone }, lab).find(({ id }) => id === "zone.restart")!;
     }
     case "disk":
       return diskEnding(fault.node, fault.setting, lab);

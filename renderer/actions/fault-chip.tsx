@@ -1,19 +1,21 @@
 /** A fault in force, with the button that ends it. */
 import { X } from "lucide-react";
-import { faultLabel } from "../../shared/trace/faults/labels.ts";
-import { type Fault, standingFaults } from "../../shared/trace/faults/in-force.ts";
+import { standingFaults } from "../../shared/trace/faults/in-force.ts";
 import { choiceMoment, choiceProblem } from "../base/demonstration.ts";
 import { type LabStore, labStore, useLab } from "../base/store.ts";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { labOf, perform } from "./act.ts";
 import { type Ending, endingOf } from "./end-fault.ts";
 import styles from "./fault-chip.module.css";
+import { chipLabel, type ShownFault, withZoneFaults } from "./zone-faults.ts";
 
 /** With the cursor in the past, a fault that is shown may be over by now. */
 function endingNow(label: string, state: LabStore): Ending | null {
   if (state.mode.kind !== "live") return null;
-  const fault = standingFaults(state.eventLog, choiceMoment(state)).find(
-    (each) => faultLabel(each) === label,
+  const [{ eventLog }, at] = [state, choiceMoment(state)];
+  const faults = standingFaults(eventLog, at);
+  const fault = [...faults, ...withZoneFaults(faults, eventLog, at)].find(
+    (each) => chipLabel(each) === label,
   );
   return fault === undefined ? null : endingOf(fault, labOf(state));
 }
@@ -47,12 +49,12 @@ function FaultChip({ label }: { readonly label: string }) {
 
 /** In a row the chips keep their widths, so that the row can be measured. Otherwise they wrap. */
 export function FaultChips(props: {
-  readonly faults: readonly Fault[];
+  readonly faults: readonly ShownFault[];
   readonly label: string;
   readonly isRow?: boolean;
 }) {
   if (props.faults.length === 0) return null;
-  const labels = props.faults.map(faultLabel);
+  const labels = props.faults.map(chipLabel);
   return (
     <ul className={styles[props.isRow === true ? "row" : "chips"]} aria-label={props.label}>
       {labels.map((label, place) => (

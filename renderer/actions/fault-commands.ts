@@ -173,3 +173,20 @@ export function faultsOfNode(node: string): readonly WindowCommand[] {
     },
   ];
 }
+
+/** The actions on one zone, by name. */
+export function faultsOfZone(zone: string): readonly WindowCommand[] {
+  const target: Target = { kind: "zone", zone };
+  return actionsFor(target, noLab).map((declared) => {
+    const actionNow = (state: LabStore) => find(target, labOf(state), declared.id)!;
+    return {
+      ...commandFor(declared),
+      ...offering(declared, actionNow),
+      id: `${declared.id}.${zone}`,
+      title: (state) => actionNow(state).title,
+      harms: (state) => actionNow(state).isHarmless !== true,
+      refusal: (state) => actionNow(state).refusal ?? null,
+      run: (state) => perform(actionNow(state)),
+    };
+  });
+}

@@ -9,7 +9,7 @@ import { diskEntries } from "./disk-commands.ts";
  * The context menu of a node, on the map and on the timeline. The entries `more` come after the actions on its links.
  */
 export function nodeMenu(node: string, more: readonly MenuEntry[] = []): MenuEntry[] {
-  const status = labAtChoice(labStore.getState())?.nodes.find(({ id }) => id === node)?.status;
+  const { status, zone } = labAtChoice(labStore.getState())?.nodes.find(({ id }) => id === node) ?? {};
   if (status === undefined) return [];
   const target = { kind: "node", node } as const;
   return [
@@ -19,6 +19,9 @@ export function nodeMenu(node: string, more: readonly MenuEntry[] = []): MenuEnt
     ...kinds.flatMap((each) => each.nodeMenu?.(node) ?? []),
     { label: "Wall clock", needs: ["host"], entries: actionEntries(target, ["clock"]) },
     { label: "Disk", needs: ["storage"], entries: diskEntries(node, status) },
+    ...(zone === undefined
+      ? []
+      : [{ label: `Zone ${zone}`, entries: actionEntries({ kind: "zone", zone }) }]),
     "separator",
     ...actionEntries(target, ["end"]),
   ];

@@ -2,9 +2,10 @@
 import { useMemo } from "react";
 import { type Fault, standingFaults } from "../../shared/trace/faults/in-force.ts";
 import { modelAt, type SessionModel } from "../../shared/trace/state/model.ts";
-import { type LabStore, useLab } from "../base/store.ts";
+import { type LabStore, labStore, useLab } from "../base/store.ts";
 import { useAtCursor } from "../base/use-steady-model.ts";
 import { faultsInForce } from "./disk-faults.ts";
+import { type ShownFault, withZoneFaults } from "./zone-faults.ts";
 
 const isStop = (fault: Fault): boolean => fault.kind === "process" && fault.status === "stopped";
 
@@ -18,6 +19,13 @@ export function useFaults(): readonly Fault[] {
   // A recording ends with the stop of all its nodes, which is not a fault.
   const hasEnded = useLab((state) => faults.some(isStop) && isOver(state));
   return useMemo(() => (hasEnded ? faults.filter((fault) => !isStop(fault)) : faults), [faults, hasEnded]);
+}
+
+/** For the chips of the whole cluster. */
+export function useShownFaults(): readonly ShownFault[] {
+  const faults = useFaults();
+  const { eventLog, cursor } = labStore.getState();
+  return withZoneFaults(faults, eventLog, cursor);
 }
 
 /** The active faults of each node's disk at the moment of the cursor. */

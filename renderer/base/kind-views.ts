@@ -90,6 +90,8 @@ interface Parts<Own extends string> {
   readonly event?: EventParts;
   readonly buttons?: KindButtons;
   readonly map?: MapParts;
+  /** A sentence below the zones of the cluster picture: what the loss of one means for the data. */
+  readonly describeZones?: (model: SessionModel, situation: ZoneSituation) => string | null;
   readonly timeline?: TimelineParts;
   /** Present when its links carry streams of bytes. A cut then holds what is sent, and connections can be reset. */
   readonly streams?: Streams;
@@ -237,6 +239,14 @@ export interface MapMoment {
   /** The end of the selected step, or else the time cursor. Null means the present. */
   readonly upTo: RecordedEvent | TimeMs | null;
   readonly held: Held;
+}
+
+export interface ZoneSituation {
+  /** The zone of each node of the cluster. */
+  readonly zones: ReadonlyMap<string, string>;
+  /** The nodes that run, without those that are cut off. */
+  readonly left: readonly string[];
+  readonly subject: Pick<Subject, "key" | "isStrong">;
 }
 
 interface MapParts {

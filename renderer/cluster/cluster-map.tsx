@@ -2,6 +2,8 @@
 import { Network } from "lucide-react";
 import { type ComponentProps, useMemo, useRef, useState } from "react";
 import { modelAt, type SessionModel } from "../../shared/trace/state/model.ts";
+import { duration } from "../../shared/text/time.ts";
+import { zoneMenu } from "../actions/zone-entries.ts";
 import { act, linkRefusal } from "../actions/act.ts";
 import { perspectiveItem } from "../actions/perspective.ts";
 import { useDiskFaults, useWrongClocks } from "../actions/use-faults.ts";
@@ -21,7 +23,7 @@ import { useLateSelection } from "../base/use-late-selection.ts";
 import { useMoment } from "../base/use-moment.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import styles from "./cluster-map.module.css";
-import { crossedPairs, cutCalls, type CutPlan, describeCut, planCut, sidesOf } from "./cut.ts";
+import { crossedPairs, cutCalls, type CutPlan, describeCut, mainSideFirst, planCut, sidesOf } from "./cut.ts";
 import { describeLink } from "./describe-link.ts";
 import { heldText, useHeld } from "./held.ts";
 import { LinkDialog } from "./link-form.tsx";
@@ -39,6 +41,10 @@ import { useCopies, useShownKeys } from "./use-copies.ts";
 import { type Gesture, type Target, useMapGesture } from "./use-map-gesture.ts";
 import { describeCount, useNews } from "./use-news.ts";
 import type { ValueChip } from "./value-chips.ts";
+import { shownZones } from "./shown-zones.ts";
+import { useZoneSentence, useZonesOf, zoneLatencyAt } from "./use-zones.ts";
+import { endsForStroke, layoutZones } from "./zone-layout.ts";
+import { sentenceEms, ZoneSentence } from "./zone-sentence.tsx";
 
 export function ClusterMap({ isLarge = false }: { readonly isLarge?: boolean }) {
   const [box, size] = useSize<HTMLDivElement>();
@@ -65,6 +71,9 @@ export function ClusterMap({ isLarge = false }: { readonly isLarge?: boolean }) 
 /** The height of the caption, in em, and with the usual value above it. */
 const captionEms = { alone: 2, withValue: 3.5 };
 
+/** In a picture that is lower than this, in em, the sentence about zones takes the place of the usual caption. */
+const lowEms = 19;
+
 function Picture(props: { readonly whole: Size; readonly model: SessionModel; readonly isLarge: boolean }) {
   const { whole, model, isLarge } = props;
   const stage = useRef<HTMLDivElement>(null);
@@ -79,23 +88,31 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   const { map } = kindIn(eventLog);
   const marksOf = map?.marksAt({ eventLog, at: model.at, upTo, held });
   const wrongClocks = useWrongClocks(model);
+  const names = useNames(shownNodes(model));
+  const zoneOf = useZonesOf(eventLog, names);
   const nodes = factsOf(model, copies, useDiskFaults(model), seenBy).map((facts) => ({
     ...facts,
+    zone: zoneOf.get(facts.node),
     wrongClock: wrongClocks.get(facts.node),
     ...marksOf?.(facts),
   }));
   const alarm = map?.alarmOf?.(nodes) ?? null;
-  const names = useNames(nodes);
   const news = useNews(model);
   const settings = settingsOf(model);
   const blocked = blockedPairs(settings);
-  const sides = sidesOf(names, blocked);
-  const below = usualValue(nodes) === null ? captionEms.alone : captionEms.withValue;
+  const sides = mainSideFirst(sidesOf(names, blocked), zoneOf, model.partition?.zone);
+  const sentence = useZoneSentence(eventLog, model, zoneOf, sides);
+  const captions = usualValue(nodes) === null ? captionEms.alone : captionEms.withValue;
+  const isLow = sentence !== null && whole.height < lowEms * whole.em && captions === captionEms.alone;
+  const bottom = isLow ? 0.2 : captions - 0.3;
+  const below = sentence === null ? captions : bottom + sentenceEms(whole);
   const size = useMemo(
     () => ({ ...whole, height: Math.max(0, whole.height - below * whole.em) }),
     [whole, below],
   );
-  const layout = useLayout(names, sides, size, Math.max(1, copies.length));
+  const layout = useLayout(names, sides, zoneOf, size, Math.max(1, copies.length));
+  const latencyMs = zoneLatencyAt(eventLog, model.at);
+  const zones = shownZones(layout, nodes, latencyMs);
   const links = shownLinks(nodes, layout, settings, selection);
   const refusal = useRefusal("links.set");
   const openLink = (from: string, to: string) => {
@@ -106,7 +123,7 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
 
   const gesture = useMapGesture(stage, isLive, {
     done(last) {
-      if (last.kind === "stroke") void act(cutCalls(planOf(last, layout, blocked)));
+      if (last.kind === "stroke") void act(cutCalls(planOf(last, layout, blocked), zoneOf));
       else if (last.over !== null) openLink(last.from, last.over);
     },
     clicked: choose,
@@ -115,6 +132,7 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
       if (!isLive) setEntries((target.node === null ? names : [target.node]).map(perspectiveItem));
       else if (target.node !== null) setEntries(nodeEntries(target.node, nodes, openLink));
       else if (target.link !== null) setEntries(linkEntries(target.link.from, target.link.to, openLink));
+      else if (target.zone !== undefined) setEntries(zoneMenu(target.zone));
       else setEntries(backgroundEntries());
     },
   });
@@ -134,6 +152,7 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
     nodes,
     links,
     layout,
+    zones,
     size,
     doubted,
     keys: copies,
@@ -154,7 +173,7 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
       {...(!isLarge && oneControl)}
     >
       <MapDrawing
-        {...{ model, nodes, links, layout, size, selected, gesture, placed, doubted }}
+        {...{ model, nodes, links, layout, zones, size, selected, gesture, placed, doubted }}
         current={isLarge ? null : current.node}
         heard={news === null ? null : new Set([news.about, ...news.heard.map(({ node }) => node)])}
         crossed={plan.kind === "nothing" || refusal !== null ? [] : plan.pairs}
@@ -166,19 +185,30 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   const { folded, usual } = placed;
   const room = { ...size, width: size.width - (folded.length > 0 ? foldEms * size.em : 0) };
   const advice = isLive && refusal === null && nodes.length > 1 ? "Drag across links to block them" : "";
-  const usualCaption = news === null ? mapCaption(copies, sides, links, room) || advice : describeCount(news);
+  const plain = isLow ? "" : mapCaption(copies, sides, links, room, zoneOf) || advice;
+  const usualCaption = news === null ? plain : describeCount(news);
   const resting = seenBy !== null && model.beliefs.has(seenBy) ? `Beliefs of ${seenBy}` : usualCaption;
+  const isBusy = gesture !== null || alarm !== null || resting !== "";
 
   return (
     <>
       <ContextMenu entries={entries}>{drawing}</ContextMenu>
+      {sentence !== null && !(isLow && isBusy) && (
+        <ZoneSentence
+          text={sentence}
+          {...{ whole, bottom }}
+          right={isLow && folded.length > 0 ? foldEms : 0}
+        />
+      )}
       {usual !== null && <UsualValue chip={usual} />}
       <p className={styles["caption"]} data-drawing={gesture?.kind}>
         {gesture === null && folded.length > 0 && <FoldedLabels nodes={folded} />}
-        <span aria-live="polite">{gesture !== null && (refusal ?? gestureCaption(gesture, plan))}</span>
+        <span aria-live="polite">
+          {gesture !== null && (refusal ?? gestureCaption(gesture, plan, zoneOf))}
+        </span>
         {gesture === null && (alarm === null ? resting : <b className={styles["down"]}>{alarm}</b>)}
       </p>
-      <SpokenPicture nodes={isLarge ? [] : nodes} links={links} current={current} />
+      <SpokenPicture nodes={isLarge ? [] : nodes} links={links} current={current} latencyMs={latencyMs} />
       {dialog !== null && <LinkDialog {...dialog} settings={settings} onClose={() => setDialog(null)} />}
     </>
   );
@@ -201,14 +231,18 @@ function useDoubted(
 function useLayout(
   names: readonly string[],
   sides: readonly (readonly string[])[],
+  zones: ReadonlyMap<string, string>,
   size: Size,
   rows: number,
 ) {
   const text = JSON.stringify(sides);
-  return useMemo(
-    () => layoutMap(names, JSON.parse(text) as string[][], size, rows),
-    [names, text, size, rows],
-  );
+  return useMemo(() => {
+    const kept = JSON.parse(text) as string[][];
+    return (
+      (zones.size > 0 ? layoutZones(names, kept, zones, size, rows) : null) ??
+      layoutMap(names, kept, size, rows)
+    );
+  }, [names, text, zones, size, rows]);
 }
 
 const spokenLinksMax = 20;
@@ -218,6 +252,7 @@ function SpokenPicture(props: {
   readonly nodes: readonly NodeFacts[];
   readonly links: readonly ShownLink[];
   readonly current: NodeFacts;
+  readonly latencyMs: number;
 }) {
   const faults = props.links
     .filter(({ isHighlighted }) => isHighlighted)
@@ -226,7 +261,10 @@ function SpokenPicture(props: {
       there && describeLink(a, b, there, null),
       back && describeLink(b, a, back, null),
     ]);
-  const sentences = [...props.nodes.map(describeNode), ...faults].filter((text) => text !== undefined);
+  const latency = props.latencyMs > 0 ? `Latency between zones: ${duration(props.latencyMs)}` : undefined;
+  const sentences = [...props.nodes.map(describeNode), latency, ...faults].filter(
+    (text) => text !== undefined,
+  );
   return (
     <Aloud>
       {sentences.map((text) => (
@@ -243,11 +281,15 @@ function SpokenPicture(props: {
 
 function planOf(gesture: Gesture | null, layout: MapLayout, blocked: ReadonlySet<string>): CutPlan {
   if (gesture?.kind !== "stroke") return { kind: "nothing" };
-  return planCut([...layout.places.keys()], crossedPairs(gesture.points, layout.places), blocked);
+  return planCut(
+    [...layout.places.keys()],
+    crossedPairs(gesture.points, endsForStroke(layout, gesture.points)),
+    blocked,
+  );
 }
 
-function gestureCaption(gesture: Gesture, plan: CutPlan): string {
-  if (gesture.kind === "stroke") return describeCut(plan);
+function gestureCaption(gesture: Gesture, plan: CutPlan, zones: ReadonlyMap<string, string>): string {
+  if (gesture.kind === "stroke") return describeCut(plan, zones);
   return gesture.over === null
     ? "Drop on another node to set the link between them."
     : `Set the link from ${gesture.from} to ${gesture.over}`;

@@ -48,13 +48,38 @@ export function sidesOf(nodes: readonly string[], blocked: ReadonlySet<string>):
   return groupsAfter(nodes, (a, b) => blocked.has(pairName(a, b)) && blocked.has(pairName(b, a)));
 }
 
+type Sides = readonly (readonly string[])[];
+
+/** The zone whose nodes are exactly one of two sides. If both are zones, the second. */
+function zoneApart(sides: Sides, zones: ReadonlyMap<string, string>): string | undefined {
+  if (sides.length !== 2) return undefined;
+  const isZone = (side: readonly string[], zone: string | undefined) =>
+    zone !== undefined && sides.flat().every((node) => side.includes(node) === (zones.get(node) === zone));
+  return zones.get(sides.findLast((side) => isZone(side, zones.get(side[0]!)))?.[0] ?? "");
+}
+
+/**
+ * With zones, the side from which the others are cut off comes first: the largest, unless it is a zone that is cut off.
+ * `named` is the zone that the partition names.
+ */
+export function mainSideFirst(sides: Sides, zones: ReadonlyMap<string, string>, named?: string): Sides {
+  if (zones.size === 0) return sides;
+  const bySize = sides.toSorted((a, b) => b.length - a.length);
+  const apart = named ?? zoneApart(bySize, zones);
+  const isApart = (side: readonly string[]) => Number(side.every((node) => zones.get(node) === apart));
+  return bySize.sort((a, b) => isApart(a) - isApart(b));
+}
+
+const noZones: ReadonlyMap<string, string> = new Map();
+
 /** "node-4 cut off": the smaller side is the one that is cut off. Null when the network is whole. */
-export function describeSides(sides: readonly (readonly string[])[]): string | null {
+export function describeSides(sides: readonly (readonly string[])[], zones = noZones): string | null {
   const [first, second] = sides;
   if (first === undefined || second === undefined) return null;
   if (sides.length > 2) return `${sides.length}-way partition`;
   if (first.length + second.length === 2) return `${first[0]} ↔ ${second[0]} blocked`;
-  return `${nodesLabel(first.length < second.length ? first : second)} cut off`;
+  const zone = zoneApart(sides, zones);
+  return `${zone === undefined ? nodesLabel(first.length < second.length ? first : second) : `zone ${zone}`} cut off`;
 }
 
 /**
@@ -94,12 +119,12 @@ export function planCut(
 }
 
 /** One sentence, for the text beside the stroke and for screen readers. */
-export function describeCut(plan: CutPlan): string {
+export function describeCut(plan: CutPlan, zones = noZones): string {
   switch (plan.kind) {
     case "nothing":
       return "Draw the line between the nodes.";
     case "partition":
-      return `Release for a partition: ${describeSides(plan.groups)}`;
+      return `Release for a partition: ${describeSides(mainSideFirst(plan.groups, zones), zones)}`;
     case "links":
       return plan.pairs.length === 1
         ? `Blocks ${plan.pairs[0]!.a} – ${plan.pairs[0]!.b} both ways`
@@ -108,7 +133,9 @@ export function describeCut(plan: CutPlan): string {
 }
 
 /** The commands for the planned cut. */
-export function cutCalls(plan: CutPlan): Call[] {
+export function cutCalls(plan: CutPlan, zones = noZones): Call[] {
+  const zone = plan.kind === "partition" ? zoneApart(mainSideFirst(plan.groups, zones), zones) : undefined;
+  if (zone !== undefined) return [{ command: "zone.isolate", params: { zone } }];
   switch (plan.kind) {
     case "nothing":
       return [];

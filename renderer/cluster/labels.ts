@@ -24,6 +24,8 @@ export interface Wish<Form extends Extent> {
   readonly reaches?: readonly number[];
   /** A convex polygon, clockwise, in which the label must not stand. */
   readonly outside?: readonly Point[];
+  /** Its own bounds, within those of all labels. */
+  readonly within?: Box | undefined;
 }
 
 const directions: readonly Point[] = [
@@ -42,7 +44,7 @@ export function placeLabels<Form extends Extent>(
   gap: number,
 ): ((Form & Point) | null)[] {
   const taken: Box[] = [];
-  return wishes.map(({ beside, towards, forms, reaches = [1], outside = [] }) => {
+  return wishes.map(({ beside, towards, forms, reaches = [1], outside = [], within = bounds }) => {
     const along = ({ x, y }: Point) => x * towards.x + y * towards.y;
     const ordered = directions.toSorted((a, b) => along(b) - along(a));
     const isFree = (box: Box) =>
@@ -51,9 +53,11 @@ export function placeLabels<Form extends Extent>(
       avoided.every((disc) => distanceTo(box, disc) >= disc.radius + gap / 2) &&
       taken.every((other) => !overlap(box, other, gap));
     for (const form of forms) {
-      if (form.width > bounds.width || form.height > bounds.height) continue;
+      if (form.width > within.width || form.height > within.height) continue;
       const box = ordered
-        .flatMap((way) => reaches.map((reach) => inside(boxAt(beside, way, form, gap * reach), bounds)))
+        .flatMap((way) =>
+          reaches.map((reach) => inside(inside(boxAt(beside, way, form, gap * reach), within), bounds)),
+        )
         .find(isFree);
       if (box === undefined) continue;
       taken.push(box);

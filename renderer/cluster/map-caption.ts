@@ -17,6 +17,7 @@ export function mapCaption(
   sides: readonly (readonly string[])[],
   links: readonly ShownLink[],
   { width, em }: Size,
+  zones?: ReadonlyMap<string, string>,
 ): string {
   const faults = links.filter(({ isHighlighted }) => isHighlighted).length;
   const kind = keys.every(({ isStrong }) => isStrong) ? "strong replicas" : "replicas";
@@ -28,7 +29,7 @@ export function mapCaption(
   const room = width - marginEms * em;
   const parts = [
     keys.length > 0 ? lead + fitted(names, room - textWidth(lead, em), em) : null,
-    describeSides(sides),
+    describeSides(sides, zones),
     faults > wordedLinksMax ? `${plural(faults, "link")} with faults` : null,
   ].filter((part) => part !== null);
   while (parts.length > 1 && textWidth(parts.join(" · "), em) > room) parts.pop();

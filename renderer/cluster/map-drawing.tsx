@@ -15,6 +15,8 @@ import type { NodeFacts } from "./node-facts.ts";
 import type { ShownLink } from "./shown-links.ts";
 import type { Gesture } from "./use-map-gesture.ts";
 import type { PlacedLabels } from "./place-map-labels.ts";
+import { MapZones } from "./map-zones.tsx";
+import type { ShownZones } from "./shown-zones.ts";
 
 /** More lines than this are drawn thin. */
 const boldLinksMax = 16;
@@ -24,6 +26,7 @@ interface MapDrawingProps {
   readonly nodes: readonly NodeFacts[];
   readonly links: readonly ShownLink[];
   readonly layout: MapLayout;
+  readonly zones: ShownZones | null;
   readonly size: Size;
   readonly selected: string | null;
   /** The node from which the arrow keys go on; null when each node has a button. */
@@ -45,6 +48,7 @@ export function MapDrawing(props: MapDrawingProps) {
   const lead = gesture?.kind === "link" ? places.get(gesture.from) : undefined;
   return (
     <svg className={styles["svg"]} width={size.width} height={size.height} aria-hidden>
+      {props.zones !== null && <MapZones zones={props.zones} em={em} />}
       {layout.borders.map((border, index) => (
         <path key={index} className={styles["border"]} d={zigzag(border, em * 0.26)} />
       ))}

@@ -7,8 +7,19 @@ interface NodePosition extends Point {
   /** The direction away from the other nodes of its side. */
   readonly outward: Point;
   readonly side: number;
-  /** The middle of its side. */
+  /** The point towards which its links bend: without zones, the middle of its side. */
   readonly middle: Point;
+}
+
+/** The nodes of one zone on one side of a partition. */
+export interface ZoneBox extends Box {
+  readonly zone: string;
+  readonly nodes: readonly string[];
+  readonly side: number;
+}
+
+export interface ZoneLink extends Segment {
+  readonly isCut: boolean;
 }
 
 export interface MapLayout {
@@ -20,13 +31,19 @@ export interface MapLayout {
   readonly em: number;
   /** The lines between the sides. */
   readonly borders: readonly Segment[];
+  readonly zones?: { readonly boxes: readonly ZoneBox[]; readonly links: readonly ZoneLink[] };
 }
 
 /** Radii in em. The largest one at which the discs stay apart is taken. */
-const radii = [1.6, 1.4, 1.2, 1.05, 0.92, 0.8, 0.7, 0.6, 0.5, 0.4];
+export const radii = [1.6, 1.4, 1.2, 1.05, 0.92, 0.8, 0.7, 0.6, 0.5, 0.4];
 /** Discs below this radius use the whole cell, and their labels stand inside the ellipse. */
 const roomyRadiusMin = 1.05;
 const sidesInRowMax = 4;
+
+export function emOf(size: Size): number {
+  const fitting = Math.min(size.width / 28, size.height / 20);
+  return Math.min(Math.max(fitting, Math.min(size.em * 0.85, 13)), size.em * 1.7);
+}
 
 /**
  * `rows` is the number of lines of values beside a node. Nothing else about the nodes is asked, so they move only when
@@ -38,8 +55,7 @@ export function layoutMap(
   size: Size,
   rows = 1,
 ): MapLayout {
-  const fitting = Math.min(size.width / 28, size.height / 20);
-  const em = Math.min(Math.max(fitting, Math.min(size.em * 0.85, 13)), size.em * 1.7);
+  const em = emOf(size);
   const { cells, borders } = cellsOf(sides, size, em);
   const layoutWith = (ems: number) => {
     const radius = ems * em;

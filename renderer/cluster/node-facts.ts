@@ -13,6 +13,7 @@ import { type ValueChip, byOwners, chipsOf } from "./value-chips.ts";
 import type { MapLayout } from "./map-layout.ts";
 
 export interface NodeFacts extends ShownNode, NodeMarks {
+  readonly zone?: string | undefined;
   readonly doubt: Doubt;
   /** In the perspective of another node: what that node believes about this one. It replaces the doubts of all. */
   readonly belief?: MemberStatus | undefined;
@@ -57,7 +58,7 @@ export function describeNode(facts: NodeFacts): string {
     }),
   );
   return [
-    facts.node,
+    facts.zone === undefined ? facts.node : `${facts.node} in ${facts.zone}`,
     statusLabel(facts.status),
     facts.failure,
     facts.clockLost ? "without its previous clock" : null,

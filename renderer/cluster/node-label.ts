@@ -38,6 +38,10 @@ export interface LabelOptions {
   /** True when several keys are shown, so that each row must name its key. */
   readonly namesKeys: boolean;
   readonly showsDoubt: boolean;
+  /** The box of a zone has little room. */
+  readonly isInZone?: boolean;
+  /** The box of its zone has the status of all its nodes. */
+  readonly hidesStatus?: boolean;
   /** A wide label would stand beside several nodes. */
   readonly isCrowded: boolean;
   /** Shortens a key or a value so that it differs from all others of the picture. */
@@ -47,7 +51,7 @@ export interface LabelOptions {
 /** The whole label, then ever shorter ones. Empty when there is nothing to say. */
 export function labelForms(
   facts: NodeFacts,
-  { em, namesKeys, showsDoubt, isCrowded, shorten }: LabelOptions,
+  { em, namesKeys, showsDoubt, isCrowded, shorten, isInZone = false, hidesStatus = false }: LabelOptions,
 ): Label[] {
   const holds = facts.label === undefined ? facts.holds : [{ key: "", values: [facts.label] }];
   const groups = holds.flatMap(({ key, values }) =>
@@ -61,19 +65,23 @@ export function labelForms(
         look,
       })),
     ]);
+  const hint = (lead: string, owners: readonly string[], isNarrow: boolean) =>
+    isInZone
+      ? hintRows(lead, owners.map(shortName).join(", "), false)
+      : hintRows(lead, nodesLabel(owners), isNarrow);
   const withOwners = (lengthMax: number, isStacked: boolean, isNarrow = true): Row[] =>
     chips(lengthMax).flatMap((row, index): Row[] => {
       const { keptFor, isLogged } = groups[index]!.values[0]!;
-      if (groups[index]!.isRepeated) return hintRows("+ hint", nodesLabel(keptFor!), isNarrow);
+      if (groups[index]!.isRepeated) return hint("+ hint", keptFor!, isNarrow);
       const rows = isStacked && !namesKeys ? row.map((piece) => [piece]) : [row];
       if (isLogged) return [...rows, [{ text: inItsLog, look: "plain" }]];
-      return keptFor ? [...rows, ...hintRows("hint", nodesLabel(keptFor), isNarrow)] : rows;
+      return keptFor ? [...rows, ...hint("hint", keptFor, isNarrow)] : rows;
     });
-  const notes = notesOn(facts, showsDoubt, isCrowded);
+  const notes = notesOn(facts, showsDoubt, isCrowded).slice(hidesStatus ? 1 : 0);
   const broken = notes.flatMap(([note]) =>
     note!.text.split(/ (?=by |for |the lab)/).map((text): Row => [{ text, look: note!.look }]),
   );
-  const status = facts.status === "running" ? [] : notes.slice(0, 1);
+  const status = facts.status === "running" || hidesStatus ? [] : notes.slice(0, 1);
   const whole = [
     [...withOwners(14, isCrowded, false), ...notes],
     [...withOwners(10, true), ...broken],

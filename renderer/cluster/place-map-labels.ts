@@ -11,11 +11,13 @@ import type { NodeFacts } from "./node-facts.ts";
 import { type Label, labelForms, labelOf, type LabelOptions } from "./node-label.ts";
 import type { ShownLink } from "./shown-links.ts";
 import type { ValueChip } from "./value-chips.ts";
+import type { ShownZones } from "./shown-zones.ts";
 
 interface Given {
   readonly nodes: readonly NodeFacts[];
   readonly links: readonly ShownLink[];
   readonly layout: MapLayout;
+  readonly zones?: ShownZones | null;
   readonly size: Size;
   readonly keys: readonly ShownKey[];
   readonly doubted: ReadonlySet<string>;
@@ -61,7 +63,7 @@ export function usualValue(nodes: readonly NodeFacts[]): ValueChip | null {
 }
 
 export function placeMapLabels(given: Given): PlacedLabels {
-  const { nodes, layout, keys, doubted } = given;
+  const { nodes, layout, keys, doubted, zones } = given;
   const namesKeys = keys.length > 1;
   const { places, radius, em } = layout;
   const { width, height } = given.size;
@@ -72,6 +74,7 @@ export function placeMapLabels(given: Given): PlacedLabels {
   const faults = loud.length <= wordedLinksMax ? loud : [];
   const ofNodes = ranked.map((facts): Wish<Label> => {
     const place = places.get(facts.node)!;
+    const box = zones?.boxes.find((each) => each.nodes.includes(facts.node));
     const holds = facts.holds
       .map((hold) => ({
         ...hold,
@@ -83,16 +86,33 @@ export function placeMapLabels(given: Given): PlacedLabels {
       towards: place.outward,
       forms: labelForms(
         { ...facts, holds },
-        { em, namesKeys, isCrowded, shorten, showsDoubt: doubted.has(facts.node) },
+        {
+          em,
+          namesKeys,
+          isCrowded,
+          shorten,
+          showsDoubt: doubted.has(facts.node),
+          isInZone: box !== undefined,
+          hidesStatus: zones?.halted.has(facts.node) === true,
+        },
       ),
+      // Further away, a label would seem to be in another zone, or beyond the partition.
+      within: box && { ...box, width: box.width + em * 1.6, height: box.height + em * 1.6 },
       reaches: isCrowded ? [1, 2.5, 4.5] : [1],
       // Among the links, a label seems to belong to them. Only many nodes need that room, and their labels have stems.
-      outside: nodes.length > fewNodes ? [] : [...places.values()].filter(({ side }) => side === place.side),
+      outside:
+        nodes.length > fewNodes || zones
+          ? []
+          : [...places.values()].filter(({ side }) => side === place.side),
     };
   });
   const avoided = [
     ...[...places.values()].map((place) => ({ ...place, radius })),
     ...layout.borders.flatMap((border) => beads({ ...border, via: between(border, 0.5) }, em * 0.35)),
+    ...(zones ? [...zones.boxes.map(({ title }) => title), ...zones.latencies] : []).flatMap(
+      ({ x, y, width: length }) =>
+        beads({ from: { x: x - length / 2, y }, via: { x, y }, to: { x: x + length / 2, y } }, em * 0.45),
+    ),
     ...faults.flatMap((link) => beads(routeOf(link, layout), em * 0.15)),
   ];
   const bounds = { x: width / 2, y: height / 2, width: width - 4, height: height - 2 };

@@ -18,10 +18,10 @@ export interface ShownLink extends NodePair {
 /** Up to this many nodes, all links between those that run are drawn as context. */
 const meshMax = 6;
 
-/** Beyond {@link meshMax} nodes, the context is the links between the holders of the key. */
+/** Beyond {@link meshMax} nodes, the context is the links between the holders of the key. Zones have their own lines. */
 export function shownLinks(
   nodes: readonly NodeFacts[],
-  { places }: Pick<MapLayout, "places">,
+  { places, zones }: Pick<MapLayout, "places" | "zones">,
   settings: ReadonlyMap<string, LinkSettings>,
   selection: Selection | null,
 ): ShownLink[] {
@@ -35,7 +35,7 @@ export function shownLinks(
     const isSelected =
       selection?.kind === "link" && [a, b].every((end) => end === selection.from || end === selection.to);
     const isOfSelected = selection?.kind === "node" && (selection.node === a || selection.node === b);
-    const isContext = isWithin && context.has(a) && context.has(b);
+    const isContext = zones === undefined && isWithin && context.has(a) && context.has(b);
     return isHighlighted || isSelected || isOfSelected || isContext
       ? [{ a, b, there, back, isHighlighted, isSelected }]
       : [];

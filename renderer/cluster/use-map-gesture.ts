@@ -7,10 +7,11 @@ export type Gesture =
   | { readonly kind: "stroke"; readonly points: readonly Point[] }
   | { readonly kind: "link"; readonly from: string; readonly at: Point; readonly over: string | null };
 
-/** The node or link under the pointer. */
+/** The node, link or zone under the pointer. */
 export interface Target {
   readonly node: string | null;
   readonly link: { readonly from: string; readonly to: string } | null;
+  readonly zone?: string | undefined;
 }
 
 const startsAfter = 5;
@@ -109,5 +110,6 @@ function targetOf(target: EventTarget | null): Target {
   if (!(target instanceof Element)) return { node: null, link: null };
   const node = target.closest<HTMLElement>("[data-node]")?.dataset["node"] ?? null;
   const [from, to] = target.closest<SVGElement>("[data-link]")?.dataset["link"]?.split(">") ?? [];
-  return { node, link: from === undefined || to === undefined ? null : { from, to } };
+  const zone = target.closest<SVGElement>("[data-zone]")?.dataset["zone"];
+  return { node, zone, link: from === undefined || to === undefined ? null : { from, to } };
 }

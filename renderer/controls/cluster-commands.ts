@@ -1,7 +1,7 @@
 /** The commands on the cluster as a whole: a new one, its load and its pace. */
 import { paces } from "../../shared/contract/state.ts";
 import { isByHand } from "../actions/waiting.ts";
-import type { WindowCommand } from "../base/commands.ts";
+import { oneOfSeveral, type WindowCommand } from "../base/commands.ts";
 import { refusalOf } from "../base/joined.ts";
 import { loadCommands } from "./load-commands.ts";
 import { paceTitles } from "./speeds.ts";
@@ -68,3 +68,15 @@ export const clusterCommands: readonly WindowCommand[] = [
     run: (state) => void state.run("pace.set", { pace }),
   })),
 ];
+
+/** From zones of one region to regions on different continents. Only a cluster with zones has these commands. */
+export const zoneLatencyCommands = [0, 1, 2, 5, 10, 25, 50, 100].map((ms): WindowCommand => ({
+  id: `zone.latency.${ms}`,
+  ...oneOfSeveral("Latency between zones", `${ms} ms`),
+  group: "Cluster",
+  keywords: "delay distance region datacenter",
+  live: true,
+  checked: ({ lab }) => lab?.cluster.zoneLatencyMs === ms,
+  refusal: ({ lab }) => refusalOf(lab, ["zone.latency"]),
+  run: (state) => void state.run("zone.latency", { ms }),
+}));

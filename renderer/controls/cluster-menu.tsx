@@ -1,11 +1,13 @@
 /** The cluster's menu: another cluster, its members and its settings. Its button describes the cluster. */
 import { actionOnEachNode } from "../actions/node-entries.ts";
-import { commandItem } from "../base/commands.ts";
+import { actionOnEachZone } from "../actions/zone-entries.ts";
+import { commandItem, type WindowCommand } from "../base/commands.ts";
 import { kinds } from "../base/kind-views.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { labStore, useLab } from "../base/store.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
 import { BarConditions } from "./bar-conditions.tsx";
+import { zoneLatencyCommands } from "./cluster-commands.ts";
 import { useClusterWords } from "./describe-cluster.ts";
 import styles from "./lab-bar.module.css";
 import { MenuButton } from "./menu-button.tsx";
@@ -32,16 +34,29 @@ export function ClusterMenu() {
 
 const item = (id: string) => commandItem(id, labStore.getState());
 
+const latencyItem = ({ id, choice }: WindowCommand) =>
+  commandItem(id, labStore.getState(), undefined, choice);
+
 function clusterEntries(): MenuEntry[] {
   const isInstalled = !labStore.getState().isSite;
   const isJoined = labStore.getState().lab?.joined !== undefined;
+  const zones = actionOnEachZone("zone.add");
   return [
     item(isJoined ? "cluster.unjoin" : "cluster.new"),
     item("cluster.again"),
     ...(isInstalled ? [item("cluster.resume"), item("cluster.join")] : []),
     "separator",
-    item("node.add"),
+    zones.length === 0
+      ? item("node.add")
+      : {
+          label: "Add a node",
+          needs: item("node.add").needs,
+          entries: [{ heading: "In which zone?" }, ...zones],
+        },
     { label: "Remove a node", needs: item("node.remove").needs, entries: actionOnEachNode("node.remove") },
+    ...(zones.length === 0
+      ? []
+      : [{ label: "Latency between zones", entries: zoneLatencyCommands.map(latencyItem) }]),
     "separator",
     item("experiment.new"),
     ...kinds.flatMap((each) => each.clusterMenu?.() ?? []),

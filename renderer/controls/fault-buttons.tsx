@@ -12,6 +12,7 @@ import { commonProblem, Menu, type MenuEntry } from "../base/ui/menu.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { actionOnEachNode, forEachNode } from "../actions/node-entries.ts";
 import { refusalOf, useRefusal } from "../base/joined.ts";
+import { actionOnEachZone } from "../actions/zone-entries.ts";
 
 function ActOrChoose(props: {
   readonly label: string;
@@ -68,6 +69,11 @@ const otherRestarts = (): MenuEntry[] => [
       ]),
 ];
 
+function wholeZones(id: keyof typeof labels): MenuEntry[] {
+  const entries = actionOnEachZone(id.replace("node", "zone"));
+  return entries.length === 0 ? [] : ["separator", { heading: "Or a whole zone" }, ...entries];
+}
+
 /** Draws again when other actions may have become possible. */
 function useChangesOfLab(): void {
   useLab((state) => state.lab);
@@ -87,6 +93,7 @@ export function NodeButton({ id }: { readonly id: keyof typeof labels }) {
       entries={() => [
         { heading: `${labels[id]} which node?` },
         ...actionOnEachNode(id),
+        ...wholeZones(id),
         ...(id === "node.restart" ? otherRestarts() : []),
       ]}
     />

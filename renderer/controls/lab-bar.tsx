@@ -1,8 +1,7 @@
 /** The row above the timeline: the cluster, what can be done to it, and the faults in force. */
 import { useEffect, useLayoutEffect, useState } from "react";
-import { faultLabel } from "../../shared/trace/faults/labels.ts";
-import type { Fault } from "../../shared/trace/faults/in-force.ts";
-import { useFaults } from "../actions/use-faults.ts";
+import { useShownFaults } from "../actions/use-faults.ts";
+import { chipLabel, type ShownFault } from "../actions/zone-faults.ts";
 import { registerCommands } from "../base/commands.ts";
 import { useFeature } from "../base/features.ts";
 import { useRefusal } from "../base/joined.ts";
@@ -34,7 +33,7 @@ export function LabBar() {
 }
 
 function LiveBar() {
-  const faults = useFaults();
+  const faults = useShownFaults();
   const hasKeys = useFeature("keys");
   const hasLoad = useFeature("load");
   const { buttons } = useLab(liveKind);
@@ -96,7 +95,7 @@ function JoinedSign() {
 /** It stands inside the bar of the recording. An imported log has neither a cluster nor faults. */
 function RecordedBar() {
   const words = useClusterWords();
-  const faults = useFaults();
+  const faults = useShownFaults();
   if (words === null && faults.length === 0) return null;
   return (
     <section className={styles["recorded"]} aria-label="Cluster and faults">
@@ -135,10 +134,10 @@ function RequestButton({ form, label }: { readonly form: FormName; readonly labe
 const chipsMax = 8;
 
 /** The faults in force in one row. Those that do not fit are behind a button. */
-function ChipRow({ faults }: { readonly faults: readonly Fault[] }) {
+function ChipRow({ faults }: { readonly faults: readonly ShownFault[] }) {
   const [row, size] = useSize<HTMLDivElement>();
   // For each content and width, chips are taken away one by one until the row fits. That ends before it is painted.
-  const layout = [size?.width, size?.em, ...faults.map(faultLabel)].join("\n");
+  const layout = [size?.width, size?.em, ...faults.map(chipLabel)].join("\n");
   const [fit, setFit] = useState({ layout: "", count: 0 });
   const count = fit.layout === layout ? fit.count : Math.min(faults.length, chipsMax);
   const more = faults.length - count;

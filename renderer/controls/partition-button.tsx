@@ -4,6 +4,7 @@ import { useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { nodesLabel } from "../../shared/trace/faults/labels.ts";
 import { act, actionOf, needsOf, perform } from "../actions/act.ts";
+import { zonesOfLab } from "../actions/actions.ts";
 import { selectedNode } from "../actions/fault-commands.ts";
 import { forEachNode } from "../actions/node-entries.ts";
 import { useNodeColours } from "../base/colours.ts";
@@ -114,11 +115,20 @@ function OtherKinds({ nodes, close }: { readonly nodes: readonly string[]; reado
     close();
     void cut();
   };
+  const zones = useLab(useShallow((state) => zonesOfLab(labAtChoice(state))));
+  const ofZones = zones
+    .map((zone) => actionOf({ kind: "zone", zone }, "zone.isolate"))
+    .filter(({ problem }) => problem === null);
   const ofNetwork = ["partition.halves", "partition.majorities-ring"].map((id) =>
     actionOf({ kind: "network" }, id),
   );
   return (
     <div className={styles["kinds"]}>
+      {ofZones.map((action) => (
+        <Button key={action.title} variant="quiet" onClick={closing(() => perform(action))}>
+          <span>{action.title}</span>
+        </Button>
+      ))}
       {side !== null && hasRing && (
         <Button variant="quiet" onClick={closing(() => cutOff([side], nodes))}>
           <span>Partition the owners of {key}</span>

@@ -6,6 +6,7 @@ import { concerns } from "../../shared/trace/faults/labels.ts";
 import type { Belief, ModelNode } from "../../shared/trace/state/fold.ts";
 import type { SessionModel } from "../../shared/trace/state/model.ts";
 import { laneName } from "../../shared/trace/imported/sketched.ts";
+import { zonesOf } from "../../shared/trace/zones.ts";
 import { actionOf, perform } from "../actions/act.ts";
 import type { Action } from "../actions/actions.ts";
 import { showStorage } from "../actions/disk-commands.ts";
@@ -43,6 +44,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
     (state) => !isSimulated(state) && !isJoined(state.eventLog) && isSupported({ needs: ["storage"] }, state),
   );
   const name = useLab(({ eventLog }) => laneName(eventLog, node));
+  const zone = useLab(({ eventLog }) => zonesOf(eventLog).get(node));
   const isSeenBy = useLab(({ seenBy }) => seenBy === node);
   const known = model.nodes.get(node);
   const own = sentence?.(node, model, labStore.getState().eventLog) ?? null;
@@ -56,6 +58,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
         <h2>
           <NodeDot node={node} />
           {name}
+          {zone !== undefined && <span className={styles["quiet"]}> in zone {zone}</span>}
         </h2>
         <p>
           {known === undefined ? (own ?? unknownSentence(node, model)) : nodeSentence(known, faults, own)}

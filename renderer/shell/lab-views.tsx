@@ -19,6 +19,7 @@ import styles from "./lab-views.module.css";
 import { shrink } from "./view-commands.ts";
 import { hasTab, type OpenView, overviewId, shownAlone, tabViews, usualViews } from "./views.ts";
 import { behindText } from "../base/session/past.ts";
+import { zonesOf } from "../../shared/trace/zones.ts";
 
 const enlarge = (id: ViewId) => labStore.getState().openView(id, { isEnlarged: true });
 
@@ -39,8 +40,13 @@ function Enlarge({ view, id = view.id }: { readonly view: View; readonly id?: Vi
   );
 }
 
+/** The boxes of zones need a wider cluster picture. */
+const sharesWithZones = [11.5, 11, 11.5];
+
 function UsualViews({ views }: { readonly views: readonly View[] }) {
-  const shares = views[1]?.shares?.map((share) => `minmax(0, ${share}fr)`).join(" ");
+  const hasZones = useLab(({ eventLog }) => zonesOf(eventLog).size > 0);
+  const usual = hasZones && views.length === 3 && views[0]!.id === "cluster" ? sharesWithZones : undefined;
+  const shares = (views[1]?.shares ?? usual)?.map((share) => `minmax(0, ${share}fr)`).join(" ");
   return (
     <div className={styles["row"]} style={{ "--lc-shares": shares } as CSSProperties}>
       <Lagging>

@@ -11,8 +11,9 @@ import { watchRuns } from "../scenarios/studio.ts";
 import { watchFaultsUnderLoad } from "../requests/follow-faults.ts";
 import { storageOfNode } from "../actions/disk-commands.ts";
 import { Banners } from "./banners.tsx";
-import { clusterCommands } from "../controls/cluster-commands.ts";
-import { faultCommands, faultsOfNode } from "../actions/fault-commands.ts";
+import { clusterCommands, zoneLatencyCommands } from "../controls/cluster-commands.ts";
+import { zonesOfLab } from "../actions/actions.ts";
+import { faultCommands, faultsOfNode, faultsOfZone } from "../actions/fault-commands.ts";
 import { sessionCommands } from "../session/session-commands.ts";
 import { transferCommands } from "../transfer/commands.ts";
 import { viewCommands } from "./view-commands.ts";
@@ -61,7 +62,7 @@ registerCommands([
   ...viewCommands,
 ]);
 
-/** Registers the fault commands of each node while the node exists. */
+/** Registers the fault commands of each node and zone while it exists. */
 function useNodeCommands(): void {
   const nodes = useLab((state) => state.lab?.nodes.map((node) => node.id).join(" ") ?? "");
   // Another algorithm or workload on the same nodes has other actions.
@@ -77,6 +78,14 @@ function useNodeCommands(): void {
     );
     // oxlint-disable-next-line react/exhaustive-effect-dependencies
   }, [nodes, cluster]);
+  const zones = useLab(({ lab }) => zonesOfLab(lab).join(" "));
+  useEffect(
+    () =>
+      zones === ""
+        ? undefined
+        : registerCommands([...zones.split(" ").flatMap(faultsOfZone), ...zoneLatencyCommands]),
+    [zones],
+  );
 }
 
 function watchKinds(): () => void {

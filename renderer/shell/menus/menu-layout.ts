@@ -115,6 +115,8 @@ const cluster = (node: string | null, { hosting, streams }: Partial<KindViews>):
     named("link.reconnect", "Reconnect the selected link"),
     "partition.heal-cuts",
   ),
+  submenu("Zones", ...["kill", "pause", "restart", "isolate", "add"].map((act) => `zone.${act}.*`)),
+  submenu("Latency between zones", "zone.latency.*"),
   "fault.heal",
   "partition.heal-all",
   "-",

@@ -1,4 +1,4 @@
-/** The store's part of the dialog New cluster: quorum, consistency, failure detection and replication. */
+/** The store's part of the dialog New cluster: quorum, zones, consistency, failure detection and replication. */
 import { useState } from "react";
 import { presets } from "../../../../shared/contract/state.ts";
 import { membershipPresets } from "../../../../shared/kinds/store/membership/presets.ts";
@@ -14,6 +14,7 @@ import {
   votersHint,
 } from "./replication.ts";
 import { ReplicationFields } from "./replication-fields.tsx";
+import { useZoneForm } from "./zone-fields.tsx";
 
 type Preset = (typeof presets)[number];
 
@@ -34,9 +35,10 @@ export function useStoreForms({ lab: running, nodes }: Chosen): { store: KindFor
   });
   const [replication, setReplication] = useState(() => formOf(lab?.cluster.replication ?? {}));
   const numbers = { n: Number(quorum.n), r: Number(quorum.r), w: Number(quorum.w) };
+  const zones = useZoneForm(lab?.cluster, nodes);
   const store: KindForm = {
-    params: { ...numbers, preset, replication: settingsFrom(replication) },
-    problem: quorumProblem(numbers) ?? replicationProblem(replication),
+    params: { ...numbers, preset, replication: settingsFrom(replication), ...zones.params },
+    problem: quorumProblem(numbers) ?? replicationProblem(replication) ?? zones.problem ?? null,
     hint:
       replication.consistency !== "eventual" ? votersHint(nodes, replication) : quorumHint(nodes, numbers),
     besideNodes: (["n", "r", "w"] as const).map((name) => (
@@ -50,6 +52,7 @@ export function useStoreForms({ lab: running, nodes }: Chosen): { store: KindFor
     )),
     fields: (
       <>
+        {zones.fields}
         <SelectField
           label="Consistency"
           {...(replication.consistency === "paper" && {

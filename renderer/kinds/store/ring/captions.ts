@@ -16,6 +16,7 @@ import { previewOf } from "./preview.ts";
 import type { Scene } from "./scene.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 import { percent } from "../../../../shared/text/phrases.ts";
+import { describeSkips, describeSpread, skipLines } from "./zone-words.ts";
 
 export interface Line {
   readonly text: string;
@@ -28,8 +29,10 @@ const plain = (text: string): Line => ({ text, isHighlighted: false });
 /** `isCountable`: the dots of sample keys can be counted on their arcs, and a note says that they are samples. */
 export function middleOf({ ring, topic, active, shares }: RingSubject, isCountable: boolean): Line[] {
   switch (topic.kind) {
-    case "key":
-      return [plain(hashLabel(topic)), ...replicaLines(ownersOn(topic.steps))];
+    case "key": {
+      const [replicas, skips] = [replicaLines(ownersOn(topic.steps)), skipLines(topic)];
+      return skips.length > 0 ? [...replicas, ...skips.map(plain)] : [plain(hashLabel(topic)), ...replicas];
+    }
     case "strong":
       return [...keyLines(topic.key, "is strong:"), loud("Raft keeps it")];
     case "change": {
@@ -158,7 +161,9 @@ export function captionOf(subject: RingSubject): string {
   const count = ownersOn(topic.steps).length;
   // The line has room for one part, and the picture marks the owners that are down.
   return (
-    troubleOf(topic, down, true) ?? `The next ${count === 1 ? "node" : `${count} distinct nodes`} clockwise`
+    troubleOf(topic, down, true) ??
+    describeSpread(topic, 34) ??
+    `The next ${count === 1 ? "node" : `${count} distinct nodes`} clockwise`
   );
 }
 
@@ -180,10 +185,11 @@ export function headlineOf(subject: RingSubject): readonly [string, string] {
       const owners = ownersOn(topic.steps);
       const rule =
         owners.length === 1 ? "That is the next node" : `They are the next ${owners.length} distinct nodes`;
-      return [
-        `${topic.key} belongs to ${ownersLabel(owners)}.`,
-        `${troubleOf(topic, down) ?? `${rule} clockwise`}.`,
-      ];
+      const spread = [describeSpread(topic), describeSkips(topic)].filter(Boolean).join("; ");
+      const why = ring.zones
+        ? spread
+        : [`${rule} clockwise`, describeSpread(topic)?.replace(/^One/, "one")].filter(Boolean).join(": ");
+      return [`${topic.key} belongs to ${ownersLabel(owners)}.`, `${troubleOf(topic, down) ?? why}.`];
     }
     case "nodes":
       return [

@@ -1,7 +1,7 @@
 /** The walk from a key in words, and whether its owners can answer. */
 import { ChevronRight, CircleCheck, TriangleAlert } from "lucide-react";
 import { Fragment } from "react";
-import { asKey } from "../../../../shared/ids.ts";
+import { asKey, asNodeId } from "../../../../shared/ids.ts";
 import type { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
@@ -11,6 +11,7 @@ import { nodesLabel } from "../../../../shared/trace/faults/labels.ts";
 import { ownersOn, type WalkStep, turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
 import { reachingGroups, quorumWarning, verdictsOn } from "./health.ts";
 import styles from "./ring.module.css";
+import { skipReason } from "./zone-words.ts";
 
 export function KeyWalk(props: {
   readonly model: SessionModel;
@@ -40,11 +41,18 @@ export function KeyWalk(props: {
               {index > 0 && <ChevronRight aria-hidden className={styles["arrow"]} />}
               <li className={cx(styles["step"], isOwner ? styles["isOwner"] : styles["passed"])}>
                 {isOwner && <b>{owners.indexOf(step.node) + 1}.</b>} {step.node}
+                {isOwner && ring.zones && <span> in {ring.zones[asNodeId(step.node)]}</span>}
                 {step.role !== "passed" && isHalted(status) && (
                   <span className={styles["dead"]}>✕ {status}</span>
                 )}
                 {step.role === "stand-in" && <span> fallback node, holds a hint</span>}
-                {step.role === "passed" && <span> skipped{count > 1 && ` ${count} times`}</span>}
+                {step.role === "passed" && (
+                  <span>
+                    {" "}
+                    skipped{count > 1 && ` ${count} times`}
+                    {step.skipped && `: ${skipReason(step.skipped)}`}
+                  </span>
+                )}
               </li>
             </Fragment>
           );

@@ -109,6 +109,7 @@ function lensOf(subject: RingSubject, shown: Magnified, radius: number, middle: 
       node: step.node,
       look,
       isDown: down.has(step.node),
+      skipped: step.skipped,
     };
   });
   const overhang = (unit * (isWalk ? 1.3 : 0.4)) / round;

@@ -22,7 +22,9 @@ export function MovedBars({
   const colour = useRingColours()(change.node);
   const real = useMemo(() => {
     if (topic.after.virtualNodes === virtualNodes) return null;
-    const [before, after] = [topic.before, topic.after].map(({ nodes }) => Ring.of(nodes, virtualNodes));
+    const [before, after] = [topic.before, topic.after].map(({ nodes, zones }) =>
+      Ring.of(nodes, virtualNodes, zones),
+    );
     return previewOf(topic.keys.all, before!, after!, 1);
   }, [topic, virtualNodes]);
   const title = change.isPreview ? "Keys that would get a new first owner" : "Keys with a new first owner";

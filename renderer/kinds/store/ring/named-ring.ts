@@ -39,6 +39,7 @@ export function namedRing(
       node,
       look,
       isDown: down.has(node),
+      skipped: step?.skipped,
       ...(radius < outerRadius && { pinnedAt: turns[index]! }),
     };
   });

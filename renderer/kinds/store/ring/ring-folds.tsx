@@ -2,11 +2,10 @@
 import { Plus } from "lucide-react";
 import { useId, useState } from "react";
 import { asNodeId, type Key } from "../../../../shared/ids.ts";
-import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import { describeRange, groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { nodeOf } from "../../../../shared/kinds/store/trace/raft/state.ts";
 import type { SessionModel } from "../../../../shared/trace/state/model.ts";
-import { type Replication, ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
+import { type Replication, ringIn } from "../../../../shared/kinds/store/trace/owners.ts";
 import { shownNodes } from "../../../base/nodes.ts";
 import { labStore, useLab, select } from "../../../base/store.ts";
 import { Button } from "../../../base/ui/button.tsx";
@@ -38,7 +37,7 @@ interface FoldsProps {
 export function RingFolds(props: FoldsProps) {
   const { model, cluster, subject, followed, seen } = props;
   const { topic } = subject;
-  const real = Ring.of(ringNodes(model), cluster.virtualNodes);
+  const real = ringIn(model);
   return (
     <div>
       {topic.kind === "change" && topic.progress !== undefined && (
@@ -111,35 +110,49 @@ function KeyField({ seen, onPreview }: FoldsProps) {
   );
 }
 
+const joinValue = (zone: string | undefined) => (zone === undefined ? "join" : `join ${zone}`);
+
 function PreviewField({ model, preview, onPreview }: FoldsProps) {
   const isLive = useLab((state) => state.mode.kind === "live");
   const nodes = shownNodes(model);
   const next = nextName(model);
+  const zones = [...new Set(Object.values(ringIn(model).zones ?? {}))];
   const choose = (value: string) => {
+    const zone = value.slice("join ".length) || undefined;
     if (value === "none") onPreview(null);
-    else if (value === "join") onPreview({ kind: "join", node: next, isPreview: true });
+    else if (value.startsWith("join")) onPreview({ kind: "join", node: next, zone, isPreview: true });
     else onPreview({ kind: "leave", node: asNodeId(value.slice("leave ".length)), isPreview: true });
   };
   const refusal = useRefusal("node.add");
-  const value = preview === null ? "none" : preview.kind === "join" ? "join" : `leave ${preview.node}`;
+  const value =
+    preview === null ? "none" : preview.kind === "join" ? joinValue(preview.zone) : `leave ${preview.node}`;
   return (
     <>
       <SelectField label="What would move" value={value} onValue={choose}>
         <option value="none">Nothing: the ring as it is</option>
-        <option value="join">If {next} joined</option>
+        {zones.length === 0 && <option value="join">If {next} joined</option>}
+        {zones.map((zone) => (
+          <option key={zone} value={joinValue(zone)}>
+            If {next} joined in {zone}
+          </option>
+        ))}
         {nodes.map(({ node }) => (
           <option key={node} value={`leave ${node}`} disabled={nodes.length === 1}>
             If {node} left
           </option>
         ))}
       </SelectField>
-      {value === "join" && isLive && (
+      {preview?.kind === "join" && isLive && (
         <p>
           <Button
             variant="primary"
             icon={Plus}
             problem={refusal}
-            onClick={() => void labStore.getState().run("node.add", {})}
+            onClick={() =>
+              void labStore
+                .getState()
+                .run("node.add", preview.zone === undefined ? {} : { zone: preview.zone })
+            }
           >
             Add {next}
           </Button>

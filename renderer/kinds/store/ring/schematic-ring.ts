@@ -2,6 +2,7 @@
  * The small ring: a plain circle with the key's walk spread out on it. The order is true, but the distances are not.
  * Without a key, it shows only the arcs that move, or those of the selected node. These are to scale.
  */
+import { shortName } from "../../../base/nodes.ts";
 import type { Size } from "../../../base/ui/use-size.ts";
 import { turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
 import type { KeyTopic, RingSubject } from "./subject.ts";
@@ -66,9 +67,14 @@ function walkOn(
     node: step.node,
     look: stepLook(step, down),
     isDown: down.has(step.node),
+    skipped: step.skipped,
   }));
-  const skipped = discs.find(({ look }) => look === "passed");
+  const skipped = discs.find((disc) => disc.look === "passed" && disc.skipped === undefined);
   const notes = walkNotes(topic, { radius, discs }, keyTurn, down, unit);
-  if (skipped !== undefined) notes.push({ text: "skipped", tone: "plain", beside: skipped });
+  if (skipped !== undefined) {
+    // With zones, "skipped" is said of the nodes whose zones have their share.
+    const text = topic.zones === undefined ? "skipped" : `${shortName(skipped.node)} again`;
+    notes.push({ text, tone: "plain", beside: skipped });
+  }
   return { discs, walk: walkOver(steps, keyTurn, turns), notes };
 }

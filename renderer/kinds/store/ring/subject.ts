@@ -1,7 +1,8 @@
 /** What the ring is about at the moment: its nodes, the walk from a key, or a join or leave. */
 import type { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
+import { zonesAmong } from "../../../../shared/kinds/store/ring/zones.ts";
 import type { RingChange } from "./change.ts";
-import { type WalkStep, walk } from "../../../../shared/kinds/store/ring/arcs.ts";
+import { type WalkStep, walkOn } from "../../../../shared/kinds/store/ring/arcs.ts";
 import { type ChangedRing, changedRing } from "../../../../shared/kinds/store/ring/change.ts";
 import { countedKeysMax } from "../../../../shared/kinds/store/trace/ring/counted-keys.ts";
 import type { Progress } from "../../../../shared/kinds/store/trace/ring/progress.ts";
@@ -22,6 +23,8 @@ export interface KeyTopic {
   readonly others?: readonly string[];
   readonly position: number;
   readonly steps: readonly WalkStep[];
+  /** The zone of each node on the ring, also if the nodes place keys without them. */
+  readonly zones?: Readonly<Record<string, string>> | undefined;
   readonly hints: readonly { readonly holder: string; readonly target: string }[];
 }
 
@@ -75,6 +78,7 @@ export function keyTopic(
   ring: Ring,
   cluster: Replication,
   keys: readonly Key[],
+  labZones: ReadonlyMap<string, string>,
 ): Topic {
   if (isStrong) return { kind: "strong", key };
   // The nodes that really keep a hint say nothing about a ring with other places.
@@ -88,7 +92,8 @@ export function keyTopic(
     others,
     position,
     hints,
-    steps: walk(ring.points, position, cluster.n, fallbacks),
+    zones: ring.zones ?? zonesAmong(ring.nodes, Object.fromEntries(labZones)),
+    steps: walkOn(ring, position, cluster.n, fallbacks),
   };
 }
 
@@ -127,7 +132,7 @@ export function ringSubject(
   topic: Topic,
   { positions, active, isLarge }: Setting,
 ): RingSubject {
-  const ring = topic.kind === "change" ? topic.before.with(topic.change.node) : present;
+  const ring = topic.kind === "change" ? topic.before.with(topic.change.node, topic.change.zone) : present;
   const shares = sharesOn(ring);
   // A node that is added counts as starting until it has joined.
   const halted = shownNodes(model).filter(

@@ -27,6 +27,7 @@ export interface NodeDisc extends Disc {
   readonly isDown?: boolean;
   /** The turn of its place, if the disc stands outside the ring. */
   readonly pinnedAt?: number;
+  readonly skipped?: WalkStep["skipped"];
 }
 
 export interface Note {
@@ -34,7 +35,7 @@ export interface Note {
   /** For when the text has no room. */
   readonly shorter?: string;
   /** A node gives the note its colour. */
-  readonly tone: "key" | "plain" | "down" | { readonly node: string };
+  readonly tone: "key" | "zone" | "plain" | "down" | { readonly node: string };
   readonly beside: Disc;
   readonly isInward?: boolean;
 }
@@ -155,7 +156,7 @@ export function keyDisc({ radius, discs }: Along, turn: number, unit: number): D
 }
 
 export function walkNotes(
-  { key, others = [], hints }: KeyTopic,
+  { key, others = [], hints, zones }: KeyTopic,
   along: Along,
   from: number,
   down: RingSubject["down"],
@@ -166,8 +167,16 @@ export function walkNotes(
     { text: abbreviate(key, others, 14), shorter: abbreviate(key, others, 7), tone: "key", beside },
     ...along.discs.flatMap((disc): Note[] => {
       const isStandIn = disc.look === "stand-in";
-      if (disc.look === "down" || (isStandIn && down.has(disc.node)))
-        return [{ text: statusLabel(down.get(disc.node) ?? ""), tone: "down", beside: disc }];
+      const zone = zones && abbreviate(zones[disc.node] ?? "", Object.values(zones), 12);
+      if (disc.look === "down" || (isStandIn && down.has(disc.node))) {
+        const text = statusLabel(down.get(disc.node) ?? "");
+        return [
+          { text, ...(zone && { text: `${text} in ${zone}`, shorter: text }), tone: "down", beside: disc },
+        ];
+      }
+      if (zone && disc.look === "full") return [{ text: zone, tone: "zone", beside: disc }];
+      if (zone && disc.look === "passed" && disc.skipped)
+        return [{ text: `${zone}: skipped`, shorter: zone, tone: "plain", beside: disc }];
       if (!isStandIn) return [];
       const targets = hints
         .filter(({ holder }) => holder === disc.node)

@@ -3,14 +3,14 @@ import { useMemo, useState } from "react";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { explainFailedLeave } from "../../../../shared/kinds/store/trace/causes/failed-leave.ts";
 import type { Key } from "../../../../shared/ids.ts";
-import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { SessionModel } from "../../../../shared/trace/state/model.ts";
+import { zonesOf } from "../../../../shared/trace/zones.ts";
 import { useSubject } from "../../../base/subject.ts";
 import { useLab } from "../../../base/store.ts";
 import { inquiryOf } from "../../../causes/asking.ts";
 import { useCopies } from "../../../cluster/use-copies.ts";
 import type { RingChange } from "./change.ts";
-import { type Replication, ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
+import { type Replication, ringIn } from "../../../../shared/kinds/store/trace/owners.ts";
 import { othersOf } from "../../../../shared/kinds/store/trace/ring/changes.ts";
 import { progressOf } from "../../../../shared/kinds/store/trace/ring/progress.ts";
 import { positionsOf } from "./preview.ts";
@@ -45,12 +45,13 @@ interface Shown {
 /** `asked` is null in the small view. */
 export function useRingSubject(model: SessionModel, cluster: Replication, asked: Asked | null): Shown {
   const { key, isStrong } = useSubject();
-  const ring = Ring.of(ringNodes(model), asked?.places ?? cluster.virtualNodes);
+  const ring = ringIn(model, asked?.places);
   const selected = useLab(({ selection }) => (selection?.kind === "node" ? selection.node : null));
   const seen = useStoredKeys(model);
   const positions = useMemo(() => positionsOf(seen), [seen]);
   const [shown] = useCopies(model, key === null ? [] : [{ key, isStrong }]);
-  const ofKey = shown && keyTopic(shown, ring, cluster, seen);
+  const zones = useLab(({ eventLog }) => zonesOf(eventLog));
+  const ofKey = shown && keyTopic(shown, ring, cluster, seen, zones);
   const changed = useChangeTopic(model, cluster, asked, positions);
   const setting = { positions, active: asked?.pointed ?? selected, isLarge: asked !== null };
   const subject = ringSubject(model, ring, changed ?? ofKey ?? { kind: "nodes" }, setting);
@@ -59,7 +60,7 @@ export function useRingSubject(model: SessionModel, cluster: Replication, asked:
 
 function useChangeTopic(
   model: SessionModel,
-  { n, virtualNodes }: Replication,
+  { n, virtualNodes, zones }: Replication,
   asked: Asked | null,
   positions: readonly number[],
 ): ChangeTopic | undefined {
@@ -69,13 +70,11 @@ function useChangeTopic(
   const { kind, node, setback } = asked?.preview ?? recorded ?? {};
   const cause = useCause(recorded?.failure);
   const isPreview = recorded === undefined;
-  const ring = Ring.of(
-    recorded ? othersOf(eventLog, model, recorded) : ringNodes(model),
-    asked?.places ?? virtualNodes,
-  );
+  const ring = ringIn(model, asked?.places, recorded && othersOf(eventLog, model, recorded));
+  const zone = asked?.preview?.zone ?? (node && zones?.[node]);
   const topic = useMemo(
-    () => kind && node && changeTopic({ kind, node, setback, cause, isPreview }, ring, positions, n),
-    [kind, node, setback, cause, isPreview, ring, positions, n],
+    () => kind && node && changeTopic({ kind, node, zone, setback, cause, isPreview }, ring, positions, n),
+    [kind, node, zone, setback, cause, isPreview, ring, positions, n],
   );
   return useMemo(() => {
     if (!topic || !recorded || topic.before.virtualNodes !== virtualNodes) return topic ?? undefined;

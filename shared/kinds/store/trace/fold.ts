@@ -13,6 +13,7 @@ import { foldRaft, noRaft, numberIn, type RaftState } from "./raft/state.ts";
 import { conflictsOf, foldSiblings, type ModelConflict, type SiblingsState } from "./replicas/conflicts.ts";
 import { changesRole } from "./raft/role-spans.ts";
 import { type DetailOf, detailOf, isLab, isLocal } from "../../../events/typed.ts";
+import { zoneToldBy } from "../../../trace/zones.ts";
 
 interface StoreState extends SiblingsState {
   /** Null unless the session has a cluster of the store. */
@@ -66,6 +67,7 @@ function foldStore(state: StoreState & Pick<CommonState, "cluster">, event: Reco
   const { name, op, key } = event;
   foldSiblings(state, event);
   state.raft = foldRaft(state.raft, event);
+  foldZones(state, event);
   if (startsCluster(event)) state.replication = replicationOf(detailOf(event, "cluster"));
   else if (isPresent(event)) foldRing(state, event, detailOf(event, "present"));
   else if (name === "move" && op === "internal") foldMove(state, event);
@@ -85,7 +87,17 @@ const replicationOf = (detail: DetailOf<"cluster">): Replication => ({
   conflicts: byPrefix(detail.replication, "conflicts"),
   consistency: byPrefix(detail.replication, "consistency"),
   ...(detail.nodes !== undefined && { founders: detail.nodes }),
+  ...(detail.zoneAware === false && { ignoresZones: true }),
 });
+
+function foldZones(state: StoreState, event: RecordedEvent): void {
+  const { replication } = state;
+  const told = replication?.ignoresZones ? null : zoneToldBy(event);
+  const news = told === null ? detailOf(event, "move").zones : { [told[0]]: told[1] };
+  if (replication === null || news === undefined) return;
+  if (Object.entries(news).some(([node, zone]) => replication.zones?.[node as NodeId] !== zone))
+    state.replication = { ...replication, zones: { ...replication.zones, ...news } };
+}
 
 /** A setting by key prefix. A single word is for all keys. */
 function byPrefix(replication: Detail | undefined, field: string): Record<string, string> {

@@ -3,6 +3,7 @@ import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import type { CommonModel } from "../../../trace/state/fold.ts";
 import { isStrongKey } from "../replication/strong-settings.ts";
 import { Ring } from "../ring/ring.ts";
+import type { Zones } from "../ring/zones.ts";
 
 export interface Replication {
   readonly n: number;
@@ -15,6 +16,10 @@ export interface Replication {
   readonly consistency: Readonly<Record<string, string>>;
   /** The nodes with which the session began. Absent from the keyframes of older sessions. */
   readonly founders?: readonly string[];
+  /** Present when keys are placed by zones. It may name nodes that are not on the ring. */
+  readonly zones?: Zones;
+  /** The lab has zones, but has not told the nodes. Only their own events then say that they have adopted them. */
+  readonly ignoresZones?: true;
 }
 
 /** What one node reports about a move of the ring for a node that joins or leaves. */
@@ -63,10 +68,17 @@ export const ringNodes = (model: Members): readonly NodeId[] =>
     [...model.nodes.values()].flatMap(({ node, status }) => (status === "removed" ? [] : node)),
   );
 
+/** The ring of the model's moment, or one of other nodes or virtual nodes. Views get every ring here, with its zones. */
+export const ringIn = (
+  model: Members,
+  virtualNodes = model.replication?.virtualNodes,
+  nodes = ringNodes(model),
+): Ring => Ring.of(nodes, virtualNodes, model.replication?.zones);
+
 /** In the order of the ring. */
 export function ringOwners(model: Placing, nodes: readonly NodeId[], key: Key): readonly NodeId[] {
-  const { n = 0, virtualNodes = 0 } = model.replication ?? {};
-  return virtualNodes === 0 ? [] : Ring.of(onRing(model, nodes), virtualNodes).owners(key, n);
+  const { n = 0, virtualNodes = 0, zones } = model.replication ?? {};
+  return virtualNodes === 0 ? [] : Ring.of(onRing(model, nodes), virtualNodes, zones).owners(key, n);
 }
 
 type Refill = "under way" | "done" | null;

@@ -24,11 +24,11 @@ import {
   storedKeys,
 } from "../../../../renderer/kinds/store/ring/subject.ts";
 import type { Note } from "../../../../renderer/kinds/store/ring/track.ts";
-import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
+import { zonesOf } from "../../../../shared/trace/zones.ts";
 import { dottedCopiesAt } from "../../../../shared/kinds/store/trace/replicas/key-history.ts";
 import { focusAt } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import { withHashes } from "../../../../shared/kinds/store/trace/divergence/hashes.ts";
-import { ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
+import { ringIn } from "../../../../shared/kinds/store/trace/owners.ts";
 import { groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { markedEntries, marksIn } from "../../../../shared/kinds/store/trace/raft/marked.ts";
 import { changesUntil } from "../../../../shared/kinds/store/trace/ring/changes.ts";
@@ -155,13 +155,13 @@ function drawMaps(model: SessionModel, nodes: readonly NodeFacts[], keys: readon
 
 function seeRing({ eventLog, model, shown }: Moment) {
   const cluster = model.replication!;
-  const ring = Ring.of(ringNodes(model), cluster.virtualNodes);
+  const ring = ringIn(model);
   if (ring.nodes.length === 0) return null;
   const keys = storedKeys(model);
   const positions = positionsOf(keys);
   const change = changeAt(changesUntil(eventLog, model), model, 15_000);
   const topic = (shown
-    ? keyTopic(shown, ring, cluster, keys)
+    ? keyTopic(shown, ring, cluster, keys, zonesOf(eventLog))
     : change && changeTopic({ ...change, isPreview: false }, ring, positions, cluster.n)) ?? {
     kind: "nodes",
   };

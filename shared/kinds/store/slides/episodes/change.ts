@@ -11,7 +11,7 @@ import { nodesLabel } from "../../../../trace/faults/labels.ts";
 import { modelAt } from "../../../../trace/state/model.ts";
 import { justBefore } from "../../../../trace/search/subject.ts";
 import { changedRing } from "../../ring/change.ts";
-import { Ring } from "../../ring/ring.ts";
+import { ringIn } from "../../trace/owners.ts";
 import { changeBehind, changesUntil, othersOf } from "../../trace/ring/changes.ts";
 import { type Progress, progressOf } from "../../trace/ring/progress.ts";
 import { describeChange, progressNotes } from "../../trace/ring/words.ts";
@@ -33,7 +33,8 @@ export function changeIllustration(
     ({ beganAt }) => beganAt > Math.max(earliest, change.lastAt),
   );
   const model = next === undefined ? last : modelAt(eventLog, justBefore(next.beganAt));
-  const changed = changedRing(change, Ring.of(othersOf(eventLog, model, change), virtualNodes), n);
+  const others = ringIn(model, virtualNodes, othersOf(eventLog, model, change));
+  const changed = changedRing({ ...change, zone: model.replication?.zones?.[change.node] }, others, n);
   if (changed === null) return null;
   const progress = progressOf(eventLog, model, change, changed);
   const share = changed.before.with(change.node).share(change.node);

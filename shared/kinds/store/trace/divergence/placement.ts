@@ -1,8 +1,8 @@
 /** The placement of keys at a moment of a session: their owners, and their places in the Merkle trees. */
 import type { Key, NodeId } from "../../../../ids.ts";
-import { Ring } from "../../ring/ring.ts";
+import type { Ring } from "../../ring/ring.ts";
 import { naturalOrder } from "../../../../trace/event-log.ts";
-import { type Members, ringNodes } from "../owners.ts";
+import { type Members, ringIn } from "../owners.ts";
 
 /** Two replicas. */
 export type Pair = readonly [NodeId, NodeId];
@@ -83,9 +83,8 @@ const placements = new WeakMap<Ring, Map<number, Placement>>();
 export function placementIn(model: Members): Placement | null {
   const { replication } = model;
   if (replication === null || replication.virtualNodes < 1) return null;
-  const names = ringNodes(model);
-  if (names.length === 0) return null;
-  const ring = Ring.of(names, replication.virtualNodes);
+  const ring = ringIn(model);
+  if (ring.nodes.length === 0) return null;
   const known = placements.get(ring) ?? new Map<number, Placement>();
   placements.set(ring, known);
   if (!known.has(replication.n)) known.set(replication.n, new Placement(ring, Math.max(1, replication.n)));

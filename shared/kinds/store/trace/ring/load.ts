@@ -5,9 +5,8 @@ import type { RecordedEvent } from "../../../../events/event.ts";
 import { type EventLog, Following, insertSorted, lowerBound } from "../../../../trace/event-log.ts";
 import type { SessionModel } from "../../../../trace/state/model.ts";
 import { detailOf } from "../../../../events/typed.ts";
-import { Ring } from "../../ring/ring.ts";
 import { ledgerOf } from "../replicas/ledger.ts";
-import { type Replication, ringNodes } from "../owners.ts";
+import { type Replication, ringIn } from "../owners.ts";
 import { countedKeys } from "./counted-keys.ts";
 
 /** Unless `isExact`, there may be more. */
@@ -60,7 +59,7 @@ export function loadOf(
   { n, virtualNodes }: Replication,
 ): NodeLoad[] {
   const ledger = ledgerOf(eventLog);
-  const ring = Ring.of(ringNodes(model), virtualNodes);
+  const ring = ringIn(model, virtualNodes);
   const { keys, isAll } = countedKeys(ledger);
   const rows = [...model.nodes.values()]
     .filter(({ status }) => status !== "removed")

@@ -9,9 +9,8 @@ import type { EventLog } from "../../../../trace/event-log.ts";
 import type { SessionModel } from "../../../../trace/state/model.ts";
 import { justBefore } from "../../../../trace/search/subject.ts";
 import { type ChangedRing, isAborted, type MemberChange } from "../../ring/change.ts";
-import { Ring } from "../../ring/ring.ts";
 import { ledgerOf, type StoredDots } from "../replicas/ledger.ts";
-import { ringNodes } from "../owners.ts";
+import { ringIn } from "../owners.ts";
 import type { RecordedChange } from "./changes.ts";
 import { countedKeys } from "./counted-keys.ts";
 
@@ -55,7 +54,7 @@ export function progressOf(
   // An aborted change stays as it was at its end.
   const at = isAborted(change) ? endedAt! : model.at;
   const until = switchedAt === null ? at : justBefore(switchedAt);
-  const present = Ring.of(ringNodes(model), before.virtualNodes);
+  const present = ringIn(model, before.virtualNodes);
 
   const arrivalOf = (key: Key, node: NodeId, owners: readonly NodeId[]): Task => {
     const earlier = ledger.heldAt(key, node, beganAt);
