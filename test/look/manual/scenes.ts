@@ -37,6 +37,7 @@ import { tryHunt, tryLesson, tryServer } from "./first-examples.ts";
 import { exportDialog, restart, retryStorm } from "./guides.ts";
 import { joined } from "./joined.ts";
 import { systemProof } from "./system-proof.ts";
+import { zones } from "./zones.ts";
 
 export interface Stage {
   readonly page: Page;
@@ -511,6 +512,7 @@ const report: Scene = {
 export const scenes: readonly Scene[] = [
   animation,
   partition,
+  zones,
   outline,
   requests,
   labByHand,
