@@ -50,6 +50,6 @@ expect: [{ order: [paused, killed] }, { event: { name: kill, count: 3 } }]`,
 
 it("a minimised scenario keeps a node for each of its zones", () => {
   const scenario = parsed("zones: [a, b]", "load: { for: 1s }");
-  const { scenario: smallest } = minimise({ scenario, seed: 1, fails: () => true });
+  const { scenario: smallest } = minimise({ scenario, seed: 1, budget: 100, fails: () => true });
   expect(parseScenario(scenarioToYaml(smallest), "x.yaml").cluster.nodes).toHaveLength(2);
 });
