@@ -569,7 +569,13 @@ export type CommandName =
   | "transfer.read"
   | "transfer.wait"
   | "transfer.write"
-  | "undo";
+  | "undo"
+  | "zone.isolate"
+  | "zone.kill"
+  | "zone.latency"
+  | "zone.pause"
+  | "zone.restart"
+  | "zone.resume";
 
 /** Parameters may be left out if the command needs none. */
 export type Params<Name extends CommandName> =
@@ -821,6 +827,9 @@ export type CommandParams = {
             | undefined;
         }
       | undefined;
+    zones?: string[] | Record<string, string[]> | undefined;
+    zoneAware?: boolean | undefined;
+    zoneLatencyMs?: number | undefined;
     clockStore?: string | undefined;
     storage?:
       | {
@@ -1051,8 +1060,8 @@ export type CommandParams = {
    * it writes some first. All its keys begin with "demo-".
    */
   "merkle.differ": { from: string; to: string };
-  /** Starts one more node, and returns its name. */
-  "node.add": Record<string, never>;
+  /** Starts one more node, and returns its name. Without `zone`, it goes to the zone with the fewest nodes. */
+  "node.add": { zone?: string | undefined };
   /**
    * Sends a request that the node's kind defines, such as `{ kind: "state", key: "x" }` to a register. A program
    * gets it as the body of a message. If it has nothing but a `kind` of the workload, the lab adds the next value.
@@ -1298,6 +1307,18 @@ export type CommandParams = {
   "transfer.wait": { transfer: string };
   "transfer.write": { transfer: string; file: number; name: string; piece: string };
   undo: Record<string, never>;
+  /** Cuts a zone off from all other nodes, and replaces the present partition. */
+  "zone.isolate": { zone: string };
+  /** Kills all nodes of a zone. Undo restarts them in one step. */
+  "zone.kill": { zone: string };
+  /** Sets the one-way latency between nodes of different zones. It is not a fault, so a heal leaves it. */
+  "zone.latency": { ms: number };
+  /** Pauses all running nodes of a zone. */
+  "zone.pause": { zone: string };
+  /** Starts all nodes of a zone. Those that are running are killed first. */
+  "zone.restart": { zone: string };
+  /** Lets the paused nodes of a zone go on. */
+  "zone.resume": { zone: string };
 };
 
 export interface CommandResults
@@ -1391,6 +1412,7 @@ export type NodeCommand =
   | "node.remove"
   | "node.wipe"
   | "node.clock"
+  | `zone.${"kill" | "pause" | "resume" | "restart" | "isolate" | "latency"}`
   | "disk.fault"
   | "disk.damage"
   | "disk.putBack";
@@ -2292,7 +2314,8 @@ export interface AnomalyFact {
  */
 export type Witness = "client" | "node" | "old" | "part";
 
-export interface FaultFigures extends Pick<FaultPeriod, "title" | "sides">, Pick<Phases, "alongside"> {
+export interface FaultFigures
+  extends Pick<FaultPeriod, "title" | "sides" | "zones">, Pick<Phases, "alongside"> {
   readonly during: Figures;
 }
 
@@ -2301,6 +2324,8 @@ export interface FaultPeriod extends TimeSpan {
   readonly title: string;
   /** The groups of nodes that it sets apart: the sides of a partition, or the node that it hits. */
   readonly sides: readonly (readonly string[])[];
+  /** The zone of each node at its beginning. Absent without zones. */
+  readonly zones?: Readonly<Record<string, string>>;
 }
 
 export interface TimeSpan {
@@ -2443,10 +2468,14 @@ export type LabState = {
     w: number;
     virtualNodes: number;
     replication?: Record<string, unknown> | undefined;
+    zones?: string[] | undefined;
+    zoneAware?: boolean | undefined;
+    zoneLatencyMs?: number | undefined;
   };
   nodes: {
     id: string;
     address: string;
+    zone?: string | undefined;
     pid: number | null;
     life: number | null;
     status: "failed" | "killed" | "paused" | "running" | "starting" | "stopped" | "stopping" | "unreachable";
@@ -2592,7 +2621,13 @@ export type LabState = {
               | "transfer.read"
               | "transfer.wait"
               | "transfer.write"
-              | "undo",
+              | "undo"
+              | "zone.isolate"
+              | "zone.kill"
+              | "zone.latency"
+              | "zone.pause"
+              | "zone.restart"
+              | "zone.resume",
               string
             >
           >
@@ -2630,6 +2665,7 @@ export type LabState = {
     kind: "bridge" | "custom" | "halves" | "isolate" | "majorities-ring" | "one-way";
     groups: string[][];
     cut: string[];
+    zone?: string;
   } | null;
   load: {
     running: boolean;
@@ -2801,7 +2837,13 @@ export type LabState = {
           | "transfer.read"
           | "transfer.wait"
           | "transfer.write"
-          | "undo",
+          | "undo"
+          | "zone.isolate"
+          | "zone.kill"
+          | "zone.latency"
+          | "zone.pause"
+          | "zone.restart"
+          | "zone.resume",
           string
         >
       >

@@ -134,8 +134,10 @@ type ActionValues = {
   heal: "all" | "cuts";
   isolate: string;
   "isolate-leader": { group?: number | undefined; for?: string | number | undefined };
+  "isolate-zone": string;
   kill: string;
   "kill-leader": { group?: number | undefined; for?: string | number | undefined };
+  "kill-zone": string;
   link: {
     latency?:
       | string
@@ -166,10 +168,13 @@ type ActionValues = {
   partition: { groups: string[][]; partial?: boolean | undefined };
   pause: string;
   "pause-leader": { group?: number | undefined; for?: string | number | undefined };
+  "pause-zone": string;
   remove: string;
   reset: { from?: string | undefined; to?: string | undefined };
   restart: string | { node: string; clock?: "keep" | "lose" | undefined };
+  "restart-zone": string;
   resume: string;
+  "resume-zone": string;
   rule: {
     from?: string | undefined;
     to?: string | undefined;
