@@ -1,7 +1,12 @@
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
-import { clusterFormatMax, readRecord } from "../../../main/lab/cluster-record.ts";
+import {
+  type ClusterRecord,
+  clusterFormatMax,
+  readRecord,
+  writeRecord,
+} from "../../../main/lab/cluster-record.ts";
 import { temporaryDir } from "./temporary.ts";
 
 /** The settings as releases without kinds of node wrote them. */
@@ -35,6 +40,19 @@ it("a record that names a kind is never taken for one of the store", () => {
 it("a record of format 6 is read with its manual elections", () => {
   const manual = { ...settings, replication: { raft: { elections: "manual" } } };
   expect(read(6, manual)).toHaveProperty("settings", manual);
+});
+
+it("a record of 0.9.0 is written again as it was, and gets format 7 only with zones", () => {
+  const path = join(temporaryDir(), "cluster.json");
+  const old = readFileSync(join(import.meta.dirname, "old/cluster-0.9.0.json"), "utf8");
+  writeFileSync(path, old);
+  const record = readRecord(dirname(path)) as ClusterRecord;
+  const written = (more: object): unknown => {
+    writeRecord(dirname(path), { ...record, settings: { ...record.settings, ...more } });
+    return JSON.parse(readFileSync(path, "utf8"));
+  };
+  expect(written({})).toEqual(JSON.parse(old));
+  expect(written({ zones: ["eu-a"] })).toHaveProperty("format", 7);
 });
 
 it("a record of a later format is refused", () => {
