@@ -5,7 +5,10 @@ import { z } from "zod";
 export const agreement = z.record(z.string().max(40), z.string().max(80));
 export type Agreement = z.infer<typeof agreement>;
 
-/** The value for a flag that either all nodes have or none, each with its own value. A node without the flag sends nothing. */
+/**
+ * The value for a flag that either all nodes have or none, each with its own value. A node without the flag sends
+ * nothing.
+ */
 export const given = "given";
 
 interface Side {

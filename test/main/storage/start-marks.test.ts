@@ -28,6 +28,10 @@ function killed(dir: string): string {
 const formatOf = (dir: string) =>
   closing(openNodeDatabaseForReading(dir)!, (database) => database.pragma("user_version", { simple: true }));
 
+const layoutWith = (zone?: string) => ({
+  hasZones: storeLayout(asNodeId("A"), [], undefined, zone).hasZones,
+});
+
 const put = (store: NodeStore, key: string) =>
   store.commit(batchOf({ kind: "entry", entry: entry(store.tables.index + 1, key, `value of ${key}`) }));
 
@@ -61,9 +65,6 @@ describe.each(["sqlite", "file"] as const)("with stores of kind %s", (kind) => {
 
   it("has a format of its own from before the first write with a zone, until no row depends on zones", () => {
     const [dir, settings] = [folder(), { n: 3, virtualNodes: 150, w: 2 }];
-    const layoutWith = (zone?: string) => ({
-      hasZones: storeLayout(asNodeId("A"), [], undefined, zone).hasZones,
-    });
     closing(open(dir, layoutWith("eu-a")), (store) => {
       store.beginLife(1);
       expect(formatOf(killed(dir))).toBe(6);

@@ -110,7 +110,10 @@ export class LostData {
   }
 }
 
-/** The disks of the sender of `records` that this node knows, if the sender itself does not know them all, and the zone that it had. */
+/**
+ * The disks of the sender of `records` that this node knows, if the sender itself does not know them all, and the zone
+ * that it had.
+ */
 export function disksUnknownToSender(
   known: TopologyRecord | undefined,
   records: unknown,

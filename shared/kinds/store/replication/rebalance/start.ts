@@ -154,7 +154,10 @@ export class Start {
       this.#say(fx, { reasons, needsNewName, needsRefill, ...(isHolding && { oldKeys: "held back" }) });
   }
 
-  /** After a change of the ring's settings, a node with all its data returns to its place like one of a whole cluster. Any other only announces its zone. */
+  /**
+   * After a change of the ring's settings, a node with all its data returns to its place like one of a whole cluster.
+   * Any other only announces its zone.
+   */
   followRing(fx: ReplicationEffects, transition: Transition): void {
     const own = this.#own;
     if (this.isRingChanged && hasData(own)) transition(fx, "rebuilding", "changed ring", { holds: "all" });

@@ -83,7 +83,10 @@ export class ZoneChanges {
     return isAdopting || isAlone ? null : this.#refusal(boundZoneOf(this.#records.get(this.#node)));
   }
 
-  /** Why the node must stop, if a peer knows a life of it that its disk does not. Must be called before the records are learned. */
+  /**
+   * Why the node must stop, if a peer knows a life of it that its disk does not. Must be called before the records are
+   * learned.
+   */
   refusalBy(message: ReplicationMessage): string | null {
     if (this.#zone === undefined) return null;
     if (message.kind === "TOPOLOGY_ACK") return isZoneName(message.zone) ? this.#refusal(message.zone) : null;

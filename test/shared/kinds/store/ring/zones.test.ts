@@ -38,7 +38,9 @@ const cases: fc.Arbitrary<Case> = fc
 
 const always = (check: (each: Case) => void) =>
   fc.assert(
-    fc.property(cases, (each) => void check(each)),
+    fc.property(cases, (each) => {
+      check(each);
+    }),
     { numRuns: 300 },
   );
 const ownersOf = ({ nodes, virtualNodes, zones, key, n }: Case) =>
