@@ -113,12 +113,13 @@ describe("the boxes of zones", () => {
   });
 });
 
+const described = (letters: string, named?: string) => {
+  const { nodes, zones } = cluster(letters);
+  const sides = [...Map.groupBy(nodes, (node) => zones.get(node) === "eu-a").values()];
+  return describeSides(mainSideFirst(sides, zones, named), zones);
+};
+
 it("says that the zone is cut off which the partition names, whatever its size", () => {
-  const described = (letters: string, named?: string) => {
-    const { nodes, zones } = cluster(letters);
-    const sides = [...Map.groupBy(nodes, (node) => zones.get(node) === "eu-a").values()];
-    return describeSides(mainSideFirst(sides, zones, named), zones);
-  };
   expect(described("abab", "eu-a")).toBe("zone eu-a cut off");
   expect(described("abab", "eu-b")).toBe("zone eu-b cut off");
   expect(described("aaabc")).toBe("zone eu-a cut off");

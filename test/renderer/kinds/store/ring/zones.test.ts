@@ -59,7 +59,7 @@ it.each([1, 2, 3, 4])("seed %d: the views name the replicas that the nodes use",
   const eventLog = EventLog.of(lab.recorded());
   const added = eventLog.all.findLast((event) => detailOf(event, "move").about === node)!;
   const moved = after.filter((replicas, index) => replicas.some((each) => !before[index]!.includes(each)));
-  expect(changeIllustration(eventLog, added, 0 as never)!.text).toContain(
+  expect(changeIllustration(eventLog, added, 0)!.text).toContain(
     `${moved.length} of 16 keys must be copied to ${node}`,
   );
   await lab.call("node.remove", { node: `node-${draw.between(2, 5)}` });
@@ -96,13 +96,13 @@ function cluster(letters: string, isAware = true) {
   return { zones, ring: Ring.of([...zones.keys()], 150, isAware ? Object.fromEntries(zones) : undefined) };
 }
 
-describe("the sentence below the zones", () => {
-  const sentence = (letters: string, lost: string, isAware = true, n = 3) => {
-    const { zones, ring } = cluster(letters, isAware);
-    const left = ring.nodes.filter((node) => !lost.includes(node.at(-1)!));
-    return describeReplicas(ring, n, Math.floor(n / 2) + 1, { zones, left });
-  };
+const sentence = (letters: string, lost: string, isAware = true, n = 3) => {
+  const { zones, ring } = cluster(letters, isAware);
+  const left = ring.nodes.filter((node) => !lost.includes(node.at(-1)!));
+  return describeReplicas(ring, n, Math.floor(n / 2) + 1, { zones, left });
+};
 
+describe("the sentence below the zones", () => {
   it("counts the replicas that are left", () => {
     expect(sentence("abcabc", "")).toBe("If any zone is lost, every key keeps 2 of its 3 replicas.");
     expect(sentence("abcabc", "36")).toBe("Every key still has 2 of its 3 replicas in eu-a and eu-b.");
@@ -125,21 +125,21 @@ describe("the sentence below the zones", () => {
   });
 });
 
-describe("the ring with zones", () => {
-  function walking(letters: string, key: string, n = 3): RingSubject {
-    const { ring } = cluster(letters);
-    const position = ring.position(asKey(key));
-    const topic = {
-      kind: "key",
-      key,
-      position,
-      hints: [],
-      zones: ring.zones,
-      steps: walkOn(ring, position, n),
-    } as const;
-    return { ring, topic, shares: new Map(), down: new Map(), active: null, dots: [], leaders: [] };
-  }
+function walking(letters: string, key: string, n = 3): RingSubject {
+  const { ring } = cluster(letters);
+  const position = ring.position(asKey(key));
+  const topic = {
+    kind: "key",
+    key,
+    position,
+    hints: [],
+    zones: ring.zones,
+    steps: walkOn(ring, position, n),
+  } as const;
+  return { ring, topic, shares: new Map(), down: new Map(), active: null, dots: [], leaders: [] };
+}
 
+describe("the ring with zones", () => {
   it.each([false, true])("names each replica's zone, and says why it skips a node (large: %s)", (isLarge) => {
     const size = isLarge ? { width: 720, height: 680, em: 13 } : { width: 340, height: 250, em: 13 };
     let skips = 0;
