@@ -167,8 +167,8 @@ it.each(seeds)("seed %i: a retried request is explained attempt by attempt", (se
   for (const event of retried.filter((_, index) => index % 5 === 0)) {
     const own = attempts.filter(({ of }) => of === detailOf(event, "client-request").id);
     const draft = attemptQuestions(inquiry, event)[0]!.explain();
-    const { answer, refuted = [] } = inquiry.checked(draft);
-    expect(refuted).toEqual([]);
+    const { answer } = inquiry.checked(draft);
+    expect(answer, "no claim is refuted").toBe(draft.answer.map(({ words }) => words).join(" "));
     expect(draft.question.endsWith("fail?")).toBe(own.at(-1)!.outcome !== "ok");
     for (const { number, node } of own) expect(answer).toContain(`Attempt ${number}: ${node}`);
   }
