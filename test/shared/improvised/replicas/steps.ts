@@ -214,6 +214,7 @@ export const withoutStep = {
     /^(note$|(session|events|annotations|sql|transfer|algorithm|scenario|hunt|experiment|speed)\.)/,
   "they are about another cluster": /^(cluster\.(new|join|cancelJoin|delete)|hand\.(continue|answer))$/,
   "they are for other kinds of node": /^(node\.call|clients\.locate|link\.reset|answers\.lose)$/,
+  "they need zones, and have the effects of the commands on nodes and links": /^zone\./,
 };
 
 export const drawStep = (draw: Draw, among: readonly StepName[]): StepName =>

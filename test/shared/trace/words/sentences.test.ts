@@ -9,6 +9,8 @@ import { recorded, TraceBuilder } from "../events.ts";
 const ofLab: { readonly [Name in keyof LabEventDetails]: Detail } = {
   cluster: { nodes: ["A", "B"] },
   "node-added": { node: "A" },
+  "zone-fault": { act: "kill", zone: "eu-c", nodes: ["C"] },
+  "zone-latency": { ms: 2 },
   "request-sent": { node: "node-1", op: "get", key: "k" },
   "request-failed": { node: "node-1", op: "get", key: "k", ms: 5, error: "unreachable" },
   "client-times": { answers: [{ request: "r1", sentAt: 1, ms: 5 }] },
