@@ -1,7 +1,6 @@
 /** The zones of a session's nodes, as the lab knows them. The nodes may not know them: see `zoneAware` of "cluster". */
 import type { RecordedEvent } from "../events/event.ts";
 import { detailOf, isLab } from "../events/typed.ts";
-import { oncePer } from "../memoise.ts";
 import type { EventLog } from "./event-log.ts";
 import { lastingList } from "./outside.ts";
 
@@ -17,11 +16,15 @@ export const zonesIn = (events: readonly RecordedEvent[]): ReadonlyMap<string, s
   new Map(events.map(zoneToldBy).filter((told) => told !== null));
 
 const tellingIn = lastingList((event) => zoneToldBy(event) !== null);
-const lastOf = oncePer((_: EventLog) => ({ count: 0, zones: zonesIn([]) }));
+const known = new WeakMap<
+  EventLog,
+  { readonly count: number; readonly zones: ReadonlyMap<string, string> }
+>();
 
 /** By node. Empty without zones. The same map until the lab tells of another node. */
 export function zonesOf(eventLog: EventLog): ReadonlyMap<string, string> {
-  const [events, last] = [tellingIn(eventLog), lastOf(eventLog)];
-  if (events.length !== last.count) Object.assign(last, { count: events.length, zones: zonesIn(events) });
-  return last.zones;
+  const events = tellingIn(eventLog);
+  if (known.get(eventLog)?.count !== events.length)
+    known.set(eventLog, { count: events.length, zones: zonesIn(events) });
+  return known.get(eventLog)!.zones;
 }
