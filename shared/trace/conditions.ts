@@ -76,6 +76,8 @@ const describeLoad = ({ opsPerSecond = 0, to }: DetailOf<"load">): string =>
 
 function describeScenarioLoad({ load, requests }: ScenarioConditions): string[] {
   if (load === undefined) return requests === undefined ? [] : [counted(requests, "planned operation")];
+  // `for: 0` names a workload for the steps, without a load.
+  if (load.ms === 0) return [];
   const clients = load.clients === undefined ? "" : ` by ${counted(load.clients, "client")}`;
   const options = describeUnusual(load.options, {}).join(", ");
   return [`load of ${load.rate} ops/s${clients} for ${duration(load.ms)}${options && ` (${options})`}`];
