@@ -203,7 +203,7 @@ function adviseInitial({ value, explains }: LikelyInitial): string {
   const option = `--initial ${typed(value)}`;
   return explains
     ? `Every response is explained if ${inShort(value)} was the initial value. If it was, check the history with ${option}.`
-    : `Nobody wrote ${inShort(value)}, which was read: if it was there before the first operation, say so with ${option}.`;
+    : `Nobody had written ${inShort(value)} when it was read: if it was there before the first operation, say so with ${option}.`;
 }
 
 /** The value as it must be typed in a shell, so that the option means this value again. */

@@ -17,8 +17,8 @@ const share = 0.25;
 export interface LikelyInitial {
   readonly value: Value;
   /**
-   * True when the history is valid with this initial value. False when the only evidence is that nobody wrote the
-   * value.
+   * True when the history is valid with this initial value. False when the only evidence is that nobody had written
+   * the value.
    */
   readonly explains: boolean;
 }
@@ -31,24 +31,31 @@ const hasFound = (operation: Operation) => (foundBy(operation) ?? null) !== null
 const nameOf = ({ key }: Operation, value: Value) => canonical([key, value]);
 
 /**
- * The values in the answers that nobody wrote. A write counts even if it was recorded as failed: its value has another
- * explanation.
+ * The values in the answers that nobody wrote, or that were read before any write of their key had ended and before
+ * their own write began. A write counts even if it was recorded as failed: its value has another explanation.
  */
 function strangeValues(history: History, shown: History, limits: Limits): readonly Value[] {
   const keys = new Set(shown.map(({ key }) => key));
   const first = history.find((operation) => keys.has(operation.key) && hasFound(operation));
-  const strange = new Map(
-    [...shown.slice(0, shownMax), ...(first ? [first] : [])].map((read) => [
-      nameOf(read, foundBy(read)!),
-      foundBy(read)!,
-    ]),
-  );
+  const reads = [...shown.slice(0, shownMax), ...(first ? [first] : [])];
+  /** When the first write of each value began, and when the first write of each key succeeded. */
+  const [begun, overwritten] = [new Map<string, number>(), new Map<Operation["key"], number>()];
+  const wanted = new Set(reads.map((read) => nameOf(read, foundBy(read)!)));
   for (const [index, operation] of history.entries()) {
     if (index % clockEvery === 0 && limits.isTimeUp()) return [];
-    const written = keys.has(operation.key) ? writtenBy(operation) : undefined;
-    if (written !== undefined) strange.delete(nameOf(operation, written));
+    const { key, invoked, returned, outcome } = operation;
+    const written = keys.has(key) ? writtenBy(operation) : undefined;
+    if (written === undefined) continue;
+    const name = nameOf(operation, written);
+    if (wanted.has(name) && !begun.has(name)) begun.set(name, invoked);
+    if (outcome === "ok") overwritten.set(key, Math.min(returned, overwritten.get(key) ?? Infinity));
   }
-  return [...new Map([...strange.values()].map((value) => [canonical(value), value])).values()];
+  const strange = reads.filter((read) => {
+    const write = begun.get(nameOf(read, foundBy(read)!));
+    const isEarly = read.invoked < (overwritten.get(read.key) ?? Infinity);
+    return write === undefined || (isEarly && read.returned < write);
+  });
+  return [...new Map(strange.map((read) => [canonical(foundBy(read)!), foundBy(read)!])).values()];
 }
 
 /** The value that every object may have held before the first operation. Null when nothing suggests one. */

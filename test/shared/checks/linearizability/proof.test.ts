@@ -193,6 +193,13 @@ describe("the likely initial value", () => {
     expect(likely("mutex", "A release; A ok")).toEqual({ value: true, explains: true });
   });
 
+  it("may be a value that is written only after it was read", () => {
+    const early = "A read; A ok 0; A write 1; A ok; A write 0; A ok";
+    expect(likely("register", early)).toEqual({ value: 0, explains: true });
+    expect(likely("register", `${early}; A read; A ok 1`)).toEqual({ value: 0, explains: false });
+    expect(likely("register", "A write 1; A ok; A read; A ok 0; A write 0; A ok")).toBeNull();
+  });
+
   it("is not a value that a cas wrote", () => {
     expect(likely("register-cas", "A cas [null,1]; A ok; A write 2; A ok; A read; A ok 1")).toBeNull();
   });
