@@ -14,7 +14,7 @@ import {
 import { type Recovery, recoveryOf } from "../impact/recovery.ts";
 import type { Throughput } from "./throughput.ts";
 import type { ChartFault } from "../impact/sums.ts";
-import { actOf } from "./acts.ts";
+import { commandedTitle } from "./acts.ts";
 import type { Facts } from "./facts.ts";
 import type { Journal, Table } from "./journal.ts";
 import { areSame, type Rows } from "./rows.ts";
@@ -81,8 +81,7 @@ export class Impacts {
     for (const periods of [this.#periods, this.#commanded]) {
       if (periods.all.size >= periodsMax)
         periods.deleteIf((period, each) => period.to < Infinity && !this.#rows.has(each));
-      // A kill after a tear is a power cut, but its command is still a kill.
-      const name = periods === this.#commanded && isLab(act, "kill") ? actOf(act)!.title : title;
+      const name = periods === this.#commanded ? (commandedTitle(act) ?? title) : title;
       periods.set(id, { title: name, sides, ...zones, from: act.at, to });
     }
   }

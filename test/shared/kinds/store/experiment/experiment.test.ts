@@ -145,6 +145,21 @@ describe("the columns", () => {
 
 const offered = (cluster: string) => offerOf(planOf(light, cluster)).offered.map(({ change }) => change);
 
+it("keeps the titles that partitions had in the JSON field `faults` of 0.9.0", () => {
+  const { scenario } = planOf(
+    `load: { for: 1s, rate: 5 }
+steps:
+  - { at: 100ms, do: { partition: { groups: [[A], [B], [C]] } } }
+  - { at: 300ms, do: { partition: { groups: [[A, B], [B, C]], partial: true } } }
+  - { at: 500ms, do: { isolate: A } }
+  - { at: 700ms, do: { heal: cuts } }`,
+    "nodes: [A, B, C]",
+  );
+  const { faults, intervals } = finish(seedFigures(scenario, 1));
+  expect(faults.map(({ title }) => title)).toEqual(["Cut into 3 sides", "Cut, bridged by B", "A cut off"]);
+  expect(intervals[0]!.title).toBe("3-way partition");
+});
+
 it("offers only settings that are possible and new", () => {
   expect(offered("nodes: 5").slice(0, 3)).toEqual(usual);
   expect(offered("nodes: 5, r: 1, w: 1").slice(0, 3)).toEqual([...usual.slice(1), "r=2,w=2"]);
