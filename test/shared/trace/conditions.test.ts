@@ -54,9 +54,10 @@ it("says nothing of defaults, or of what was not recorded", () => {
   expect([told(), told(plain), told(usual, real)]).toEqual([[], [], []]);
 });
 
+const lasting = (ms: number) =>
+  told(plain, ["node-added", { node: "A", scenario: { load: { rate: 20, clients: 2, ms, options: {} } } }]);
+
 it("names a scenario's load only if it lasts", () => {
-  const lasting = (ms: number) =>
-    told(plain, ["node-added", { node: "A", scenario: { load: { rate: 20, clients: 2, ms, options: {} } } }]);
   expect(lasting(0)).toEqual([]);
   expect(lasting(3_000)).toEqual([expect.stringContaining("load of 20 ops/s by 2 clients for 3 s")]);
 });
