@@ -10,7 +10,7 @@ import { dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import "./closed-terminal.mjs";
 import "./end-with-npm.mjs";
-import { isNewEnough, newEnoughNode } from "./newer-node/find.mjs";
+import { isNewEnough, newEnoughNode, readsTypeScript } from "./newer-node/find.mjs";
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
@@ -31,7 +31,8 @@ if (process.channel !== undefined) {
 
 const [name, ...args] = process.argv.slice(2);
 const script = scriptOf(name);
-if (isNewEnough) {
+// The program itself is built, and finds a Node for its build when it needs one.
+if (isNewEnough && (readsTypeScript || name === "main/start.mjs")) {
   process.argv.splice(1, process.argv.length, script, ...args);
   await import(pathToFileURL(script).href);
 } else {

@@ -15,6 +15,9 @@ import zlib from "node:zlib";
  */
 export const isNewEnough = Number(process.versions.napi) >= 10 && "zstdCompressSync" in zlib;
 
+/** The build and the tools are TypeScript. Node reads it from 22.18 on, unless a distribution has built it without that. */
+export const readsTypeScript = Boolean(process.features.typescript);
+
 const isWindows = process.platform === "win32";
 const binary = isWindows ? "node.exe" : "node";
 
