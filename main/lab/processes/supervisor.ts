@@ -18,6 +18,7 @@ import { nodeIn } from "../../../shared/lab/node-checks.ts";
 import { Zones } from "../../../shared/lab/zones.ts";
 import type { LabToNode, NodeToLab } from "../../worker/control.ts";
 import type { Roster } from "../roster.ts";
+import { exitSentence } from "./exit-sentence.ts";
 import { Guard } from "./guard.ts";
 import type { LinkTable } from "../../../shared/lab/network/link-table.ts";
 import { ManagedNode, type NodeOwner } from "./managed-node.ts";
@@ -370,7 +371,10 @@ export class Supervisor implements NodeOwner {
     });
     this.#options.onExit?.(node);
     if (!expected && exit.isReported !== true)
-      this.#options.onNotice(node.diskFaults.length > 0 ? "info" : "warning", sentenceOf(node, exit));
+      this.#options.onNotice(
+        node.diskFaults.length > 0 ? "info" : "warning",
+        exitSentence(node.id, exit, startFailure),
+      );
     this.#watch();
   }
 
@@ -424,10 +428,4 @@ export class Supervisor implements NodeOwner {
   #watch(): void {
     this.#guard?.watch(this.all().flatMap((node) => node.pid ?? []));
   }
-}
-
-function sentenceOf({ id }: ManagedNode, { code, signal, stderrTail }: NodeExit): string {
-  if (signal !== null) return `${id} was ended by ${signal} from outside the lab.`;
-  if (code === 0) return `${id} exited by itself, or was shut down from outside the lab.`;
-  return `${id} has failed: ${stderrTail || `exit code ${code}`}`;
 }
