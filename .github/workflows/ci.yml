@@ -34,10 +34,13 @@ jobs:
       - run: npx install-electron
       - run: npm run -s smoke -- desktop
         if: runner.os != 'Linux'
-      # There Electron lacks a display, and the right to build its sandbox.
-      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 && xvfb-run -a npm run -s smoke -- desktop
+      # There Electron lacks a display, and gets its sandbox as docs/install.md says.
+      - run: |
+          sudo chown root node_modules/electron/dist/chrome-sandbox
+          sudo chmod 4755 node_modules/electron/dist/chrome-sandbox
+          xvfb-run -a npm run -s smoke -- desktop
         if: runner.os == 'Linux'
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:
           name: smoke-${{ runner.os }}
@@ -55,7 +58,9 @@ jobs:
     # Below the job's limit, so that a stage that hangs still lists its failures.
     env: { CI_LIMIT_SECONDS: 2700 }
     steps:
+      # Tests compare the records of releases with their first commits.
       - uses: actions/checkout@v5
+        with: { fetch-depth: 0 }
       - uses: actions/setup-node@v5
         with: { node-version: 24 }
       - run: npm ci
@@ -119,7 +124,7 @@ jobs:
         with: { node-version: 24 }
       - run: npm ci
       - run: npm run build:site
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with: { path: dist/site }
 
   # A job of its own, so that no package is installed where the right to publish is.
@@ -135,7 +140,7 @@ jobs:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5
         id: deployment
 
   # It needs no other job, so a failed test does not hide whether the packages start.
@@ -171,7 +176,7 @@ jobs:
       # Ubuntu's restriction of user namespaces stays on here, as on a user's machine.
       - run: xvfb-run -a .ci/packages
         if: runner.os == 'Linux'
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: startsWith(github.ref, 'refs/tags/v')
         with:
           name: untested-${{ runner.os }}
@@ -185,5 +190,5 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
-      - uses: actions/upload-artifact/merge@v4
+      - uses: actions/upload-artifact/merge@v7
         with: { name: release, pattern: "untested-*", delete-merged: true }

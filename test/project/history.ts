@@ -10,8 +10,12 @@ const root = join(import.meta.dirname, "..", "..");
 export const git = (...words: string[]): string =>
   spawnSync("git", words, { cwd: root, encoding: "utf8" }).stdout ?? "";
 
+/** In a shallow clone, each file seems to have been added as it is now. */
 export const hasNoHistory = (): boolean =>
-  skipped(git("rev-parse", "HEAD") === "", "there is no git history to compare recorded files with");
+  skipped(
+    !/^false\n[\da-f]+\n/.test(git("rev-parse", "--is-shallow-repository", "HEAD")),
+    "there is no full git history to compare recorded files with",
+  );
 
 /** The files that were ever committed in the folder, and are gone or not as they were first. */
 export function rewrittenFiles(folder: string): string[] {

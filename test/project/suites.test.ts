@@ -64,6 +64,34 @@ it.each(["ci", "nightly"])("the workflow %s names the versions of its images", (
   expect(read(`.github/workflows/${name}.yml`)).not.toContain("-latest");
 });
 
+it("the stages on Linux have the history, with which tests compare the records of releases", () => {
+  expect(jobs.linux.steps[0].with).toEqual({ "fetch-depth": 0 });
+});
+
+it("the smoke test gets its sandbox as the manual says, with Ubuntu's restriction in force", () => {
+  const commands = jobs.smoke.steps.map(({ run }: { run?: string }) => run).join("\n");
+  const helper = /`(\S+chrome-sandbox)` the owner root and the mode 4755/.exec(read("docs/install.md"))![1];
+  expect(commands).toContain(`sudo chown root ${helper}\nsudo chmod 4755 ${helper}\n`);
+  expect(commands).not.toContain("sysctl");
+});
+
+/** The first major version of each action that runs on Node 24. The runners no longer have Node 20. */
+const firstOnNode24: Readonly<Record<string, number>> = {
+  "actions/checkout": 5,
+  "actions/setup-node": 5,
+  "actions/upload-artifact": 6,
+  "actions/upload-artifact/merge": 6,
+  "actions/upload-pages-artifact": 5,
+  "actions/deploy-pages": 5,
+  "mamba-org/setup-micromamba": 3,
+};
+
+it.each(["ci", "nightly"])("the workflow %s uses only actions that run on Node 24", (name) => {
+  const used = [...read(`.github/workflows/${name}.yml`).matchAll(/uses: ([^@\s]+)@v(\d+)/g)];
+  const old = used.filter(([, action, major]) => Number(major) < (firstOnNode24[action!] ?? Infinity));
+  expect(old.map(([line]) => line)).toEqual([]);
+});
+
 it("the nightly workflow runs the long ones", () => {
   const workflow = read(".github/workflows/nightly.yml");
   const shards: number[] = parse(workflow).jobs.long.strategy.matrix.shard;
