@@ -9,7 +9,6 @@ import { release } from "node:os";
 import { join } from "node:path";
 import { isatty } from "node:tty";
 import { app, type BrowserWindow, protocol, session, shell } from "electron";
-import type { LabState } from "../../shared/contract/contract.ts";
 import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { LabService } from "../../shared/contract/server.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
@@ -17,7 +16,6 @@ import { connect } from "../client/main.ts";
 import { problemOfInstallation } from "../files/installation.ts";
 import type { Lab } from "../lab/lab.ts";
 import { openFiles } from "../sessions/open-files.ts";
-import { describeAddresses } from "../terminal/addresses.ts";
 import { print } from "../terminal/print.ts";
 import type { WebHost } from "../web/host.ts";
 import { addressShowing, announcedLab } from "../web/running.ts";
@@ -27,10 +25,12 @@ import { offerMove } from "./applications-folder.ts";
 import { closeWithApp } from "./ending.ts";
 import { equipWindow } from "./equip.ts";
 import { reportFailure } from "./failure.ts";
+import { startFirstCluster } from "./first-cluster.ts";
 import { terminalFlag } from "./flag-names.ts";
 import { type DesktopFlags, readFlags } from "./flags.ts";
 import { withManual } from "./help.ts";
 import { serveWindow } from "./ipc.ts";
+import { keepAwakeWhileWorking } from "./keep-awake.ts";
 import { log, logAndTell } from "./log.ts";
 import { OpenedFiles, reportUnopened } from "./opened-files.ts";
 import { showPage } from "./page.ts";
@@ -162,6 +162,7 @@ async function showLab(
 ): Promise<void> {
   const hasFiles = opened.waiting.length > 0;
   lab.on("notice", ({ level, text }) => level !== "info" && logAndTell(text));
+  keepAwakeWhileWorking(lab);
   const window = createWindow(desktop);
   const server = serveToPrograms(lab, desktop, flags);
   const address = async () => (await server)?.url ?? null;
@@ -177,23 +178,8 @@ async function showLab(
   opened.eachInto(window, lab, ending);
   showPage(window, { ending, reloading, address, isFromTerminal: flags.isFromTerminal });
   if (!hasFiles && !flags.hasOwnDataDir) void offerMove(window, preferences);
-  try {
-    if (!hasFiles || flags.namesCluster) await lab.begin();
-    if (flags.isFromTerminal)
-      for (const line of describeAddresses((await lab.dispatch("lab.state", {})) as LabState)) print(line);
-  } catch (cause) {
-    if (flags.isFromTerminal) {
-      logAndTell(messageOf(cause));
-      return ending.end(1);
-    }
-    void reportFailure({
-      title: "The cluster did not start.",
-      text: messageOf(cause),
-      choices: ["OK"],
-      cause,
-      window,
-    });
-  }
+  const hasCluster = !hasFiles || flags.namesCluster;
+  if (hasCluster && !(await startFirstCluster(lab, { flags, window, ending }))) return;
   const url = await address();
   // Other starts print to the system's journal, where the token must not stand.
   if (flags.isFromTerminal && url !== null) print("The lab is in its window. Programs reach it at", url);

@@ -39,3 +39,8 @@ export const scriptFlag = "--for-script";
 
 /** The application sends this to `lightcone lab` when its window has drawn the lab. */
 export const drawnMessage = "drawn";
+
+/** The application tells `lightcone lab` how the nodes of the default cluster start. Other clusters may fail by themselves. */
+export type NodesMessage =
+  | { readonly nodes: "starting" | "running" }
+  | { readonly nodes: "failed"; readonly reason: string };

@@ -13,6 +13,7 @@ import {
   zoneLatencyFlagSchema,
   zonesFlagSchema,
 } from "../../shared/lab/flags.ts";
+import { isCodeFile } from "../../shared/text/code-file.ts";
 import { userPath } from "../files/path.ts";
 import { clusterConsistencies, parseMergeFile } from "../kinds/flags.ts";
 import type { LabOptions } from "../lab/lab.ts";
@@ -150,4 +151,11 @@ export function readFlags(args: string[], defaultDataDir: string): DesktopFlags 
     hasOwnDataDir: dataDir !== undefined,
     isFromTerminal: args.includes(terminalFlag),
   };
+}
+
+/** Whether the first cluster is a new store without the user's code or files, so that its failure is Lightcone's own. */
+export function isDefaultCluster(flags: DesktopFlags): boolean {
+  const { kind = "store", resume, join, merges = {}, modules = [], clockStore = "", storage } = flags;
+  const hasCode = Object.keys(merges).length > 0 || modules.length > 0 || isCodeFile(clockStore);
+  return kind === "store" && !hasCode && (resume ?? join ?? storage?.logDir) === undefined;
 }

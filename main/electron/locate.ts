@@ -45,7 +45,7 @@ export function desktopObstacle(machine: Machine = thisMachine()): string | null
   }
   if (machine.isRoot) return "A desktop window would have to give up its sandbox to run as root.";
   if (machine.forbidsSandbox) {
-    return "This system does not let a desktop window build its sandbox (unprivileged user namespaces are off).";
+    return 'This system does not let a desktop window build its sandbox (unprivileged user namespaces are off): to allow it, see "If the window does not open" in docs/install.md.';
   }
   return null;
 }

@@ -167,7 +167,9 @@ if (!skipped(obstacle !== null, obstacle ?? "")) {
     const flags = [`--remote-debugging-port=${port}`, `--data-dir=${join(scratch, "data")}`, "--nodes=2"];
     const child = launchElectron(["--from-terminal", ...flags]);
     const ended = once(child, "exit");
-    expect((await once(child, "message"))[0]).toBe("drawn");
+    const messages: unknown[] = [];
+    child.on("message", (message) => messages.push(message));
+    await eventually(() => expect(messages).toEqual(expect.arrayContaining(["drawn", { nodes: "running" }])));
     await eventually(async () => expect(await textAt(port)).toMatch(/\b2 nodes\b/));
     // As when the terminal's process is gone, however it went.
     child.disconnect();

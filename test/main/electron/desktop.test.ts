@@ -106,7 +106,7 @@ describe("the desktop host", () => {
     void callFromPage("session.save", { name: "asked before the reload" }).catch(() => undefined);
     await eventually(() => expect(lab.calls).toHaveLength(2));
     await electron.currentWindow().webContents.reloaded();
-    await eventually(() => expect(lab.subscriptions(), "the window's three and the host's two").toBe(5));
+    await eventually(() => expect(lab.subscriptions(), "the window's three and the host's three").toBe(6));
     const answer = put();
     lab.release();
     expect(await answer).toEqual(putAnswered);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { labCommand } from "../../../main/cli/lab/lab.ts";
 import { scriptFlag } from "../../../main/electron/flag-names.ts";
-import { readFlags } from "../../../main/electron/flags.ts";
+import { isDefaultCluster, readFlags } from "../../../main/electron/flags.ts";
 
 it("the desktop application takes a kind of node with its settings, and adds none of the store's", () => {
   const flags = readFlags(["--no-sandbox", "--kind", "register", '--settings={"writeBack":false}'], "data");
@@ -43,4 +43,19 @@ it("drops no flag of lightcone lab without a word", () => {
 it("cleanup is automatic, unless the lab was started for a script", () => {
   expect(readFlags([], "data")).toMatchObject({ autoCleanup: true });
   expect(readFlags([scriptFlag], "data")).toMatchObject({ autoCleanup: false });
+});
+
+it.each([
+  ["", true],
+  ["--kind=store --nodes=3 --consistency=strong --clock-store=file --log=memory", true],
+  ["--kind=program", false],
+  ["--kind=mine.ts", false],
+  ["--resume=", false],
+  ["--join=a:1", false],
+  ["--merge=union=union.js", false],
+  ["--module=bank.ts", false],
+  ["--clock-store=mine.js", false],
+  ["--log-dir=logs", false],
+])("the cluster of %j depends on nothing of the user's: %s", (line, isDefault) => {
+  expect(isDefaultCluster(readFlags(line.split(" "), "data"))).toBe(isDefault);
 });

@@ -1,7 +1,7 @@
 /** Whether the desktop shell can be had, and the one sentence when it cannot. */
 import { skipped } from "../../skipped.ts";
 import { execFile } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -29,6 +29,14 @@ describe("what stands in the way of a desktop window", () => {
     expect(desktopObstacle(able)).toBeNull();
     expect(desktopObstacle({ ...able, platform: "darwin", hasDisplay: false })).toBeNull();
     expect(desktopObstacle({ ...able, platform: "win32", hasDisplay: false })).toBeNull();
+  });
+
+  it("names the section of the manual that says how to get a sandbox", () => {
+    const section = /"(.*)" in docs\/install\.md/.exec(
+      desktopObstacle({ ...able, forbidsSandbox: true })!,
+    )?.[1];
+    const manual = readFileSync(join(import.meta.dirname, "../../../docs/install.md"), "utf8");
+    expect(manual.split(/^#+ /m).find((text) => text.startsWith(`${section}\n`))).toContain("chrome-sandbox");
   });
 
   it.each<[string, Partial<Machine>, RegExp]>([

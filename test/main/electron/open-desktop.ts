@@ -6,6 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { vi } from "vitest";
 import { runDesktop } from "../../../main/electron/desktop.ts";
 import type { LightconeBridge } from "../../../shared/contract/bridge.ts";
+import { withoutCluster } from "../../../shared/contract/contract.ts";
 import type { LabService } from "../../../shared/contract/server.ts";
 import { makeRendererDir } from "../web/renderer-dir.ts";
 import { app, currentWindow, hasWindow, startElectron } from "./double/electron.ts";
@@ -58,6 +59,8 @@ export interface OpenOptions {
   readonly takeLoginPath?: () => Promise<string>;
   /** The start of the first cluster. */
   readonly begin?: () => Promise<void>;
+  /** The nodes of the first cluster after its start. */
+  readonly nodes?: readonly object[];
 }
 
 /** Resolves when the page has loaded. */
@@ -86,6 +89,8 @@ export async function startDesktop(
     process.listeners(name as "SIGINT").filter((listener) => !before.has(listener));
   let beginnings = 0;
   let closings = 0;
+  /** The host then asks for the state of the first cluster, which the lab itself has not started. */
+  let hasJustBegun = false;
   /** What the host listens to for itself, as long as the lab is there. */
   const own: (() => void)[] = [];
   options.before?.();
@@ -100,7 +105,11 @@ export async function startDesktop(
     openLab() {
       options.onOpenLab?.();
       return {
-        dispatch: (name, params) => lab.dispatch(name, params),
+        async dispatch(name, params) {
+          if (name !== "lab.state" || !hasJustBegun) return lab.dispatch(name, params);
+          hasJustBegun = false;
+          return { ...withoutCluster, nodes: options.nodes ?? [] };
+        },
         on(name, listener) {
           const stop = lab.on(name, listener);
           if (!hasWindow()) own.push(stop);
@@ -109,6 +118,7 @@ export async function startDesktop(
         async begin() {
           beginnings++;
           await options.begin?.();
+          hasJustBegun = true;
         },
         async close() {
           closings++;

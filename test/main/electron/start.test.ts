@@ -11,6 +11,7 @@ import { leaveMsMax } from "../../../main/electron/reloading.ts";
 import { startAfterwards } from "../../../main/electron/start-afterwards.ts";
 import { serveLab } from "../../../main/web/serve.ts";
 import type { OpenedNews } from "../../../shared/contract/bridge.ts";
+import { withoutCluster } from "../../../shared/contract/contract.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { launchBrowser } from "../../browser.ts";
 import { eventually } from "../../eventually.ts";
@@ -133,6 +134,71 @@ describe("the start", () => {
     };
     await start({ args, before });
     expect(app.isInApplications).toBe(isOffered);
+  });
+});
+
+it("keeps the system awake for as long as something runs", async () => {
+  await start();
+  const heldIn = (state: object) => {
+    lab.emit("state", { ...withoutCluster, ...state } as never);
+    return [...electron.blockers.values()];
+  };
+  const statesWith = (status: string) =>
+    [
+      { run: { status } },
+      { hunt: { status } },
+      { speed: { status } },
+      { experiment: { status } },
+      { experiment: { status: "over", real: { status } } },
+    ].map((studio) => ({ studio }));
+  for (const state of [...statesWith("running"), { load: { running: true } }, { continuing: { step: 0 } }]) {
+    const held = ["prevent-app-suspension"];
+    expect([heldIn(state), heldIn(state), heldIn({})], JSON.stringify(state)).toEqual([held, held, []]);
+  }
+  expect(statesWith("cancelled").flatMap(heldIn)).toEqual([]);
+});
+
+describe("the nodes of the first cluster", () => {
+  const crashed = { id: "node-1", status: "failed", error: "node-1 ended by SIGSEGV without saying why." };
+  const killed = { id: "node-2", status: "killed", error: null };
+
+  /** Returns the messages about nodes that the command gets, and what is printed. */
+  async function startFromTerminal(nodes: readonly object[], ...args: string[]) {
+    const send = vi.spyOn(process as { send(message: unknown): boolean }, "send").mockReturnValue(true);
+    const write = vi.spyOn(process.stdout, "write").mockReturnValue(true);
+    await start({ args: ["--from-terminal", ...args], nodes });
+    const sent = send.mock.calls.map(([message]) => message).filter((message) => "nodes" in Object(message));
+    return { sent, printed: write.mock.calls.join() };
+  }
+
+  it("are reported to the command if none starts, which then opens the browser", async () => {
+    const { sent, printed } = await startFromTerminal([killed, crashed], "--kind=store");
+    expect(sent).toEqual([{ nodes: "starting" }, { nodes: "failed", reason: crashed.error }]);
+    expect([printed, messages()]).toEqual([expect.not.stringContaining("in its window"), []]);
+  });
+
+  it("count as started if one runs", async () => {
+    expect(await startFromTerminal([crashed, { id: "node-2", status: "running", error: null }])).toEqual({
+      sent: [{ nodes: "starting" }, { nodes: "running" }],
+      printed: expect.stringContaining("in its window"),
+    });
+  });
+
+  it("may all fail if they are the user's program", async () => {
+    expect(await startFromTerminal([crashed], "--kind=program")).toEqual({
+      sent: [],
+      printed: expect.stringContaining("in its window"),
+    });
+  });
+
+  it("are reported in a dialog if none starts and there is no terminal", async () => {
+    await start({ nodes: [killed] });
+    await eventually(() =>
+      expect(messages()).toEqual([
+        expect.stringMatching(/^No node could start\. node-2 was killed.*browser/s),
+      ]),
+    );
+    expect([app.exitCode, electron.hasWindow()]).toEqual([null, true]);
   });
 });
 

@@ -20,6 +20,17 @@ async function watched(script: string, timeoutMs: number | null = drawMsMax) {
   return { child, outcome, interrupt };
 }
 
+const drawsAndStartsNodes = 'process.send("drawn"); process.send({ nodes: "starting" });';
+
+/** Resolves to the failure of a host that exits with `code` when the command has all its messages. */
+async function failureAfter(script: string, code: number): Promise<string | null> {
+  vi.spyOn(process, "on").mockReturnThis();
+  const child = host(`${script}; process.send("last"); process.on("message", process.exit)`);
+  const outcome = watchWindow(child, null);
+  child.on("message", (message) => message === "last" && child.send(code));
+  return (await outcome).failure;
+}
+
 afterEach(() => void vi.useRealTimers().restoreAllMocks());
 
 describe("a window has failed", () => {
@@ -43,6 +54,18 @@ describe("a window has failed", () => {
     vi.runAllTimers();
     expect((await outcome).failure).toBe("The desktop window did not draw the lab within 30 s.");
   });
+
+  it("when it has drawn the lab but no node starts, and it is ended", async () => {
+    const script = `${drawsAndStartsNodes} process.send({ nodes: "failed", reason: "It crashed." })`;
+    const { failure } = await watchWindow(host(`${script}; process.on("message", () => {})`), null);
+    expect(failure).toBe("No node could start in the desktop window: It crashed.");
+  });
+
+  it("when it fails while its nodes start", async () => {
+    expect(await failureAfter(drawsAndStartsNodes, 7)).toBe(
+      "The desktop window ended before a node had started (exit code 7).",
+    );
+  });
 });
 
 describe("a window has not failed", () => {
@@ -51,6 +74,11 @@ describe("a window has not failed", () => {
     vi.runAllTimers();
     child.send(7);
     expect(await outcome).toEqual({ exitCode: 7, failure: null });
+  });
+
+  it("when the user closes it while its nodes start, or when it fails after one has run", async () => {
+    expect(await failureAfter(drawsAndStartsNodes, 0)).toBeNull();
+    expect(await failureAfter(`${drawsAndStartsNodes} process.send({ nodes: "running" })`, 7)).toBeNull();
   });
 
   it("when the user interrupts its start", async () => {

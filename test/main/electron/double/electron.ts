@@ -166,6 +166,17 @@ export const clipboard = {
   writeText: async (text: string) => void (clipboard.text = text),
 };
 
+/** The types of the blockers that are held, by their ids. As in Electron, the first id is 0. */
+export const blockers = new Map<number, string>();
+let nextBlocker = 0;
+export const powerSaveBlocker = {
+  start(type: string): number {
+    blockers.set(nextBlocker, type);
+    return nextBlocker++;
+  },
+  stop: (id: number): boolean => blockers.delete(id),
+};
+
 export { Menu, screen };
 
 let world: World;
@@ -189,6 +200,8 @@ export async function startElectron(browser: Browser, userData: string): Promise
   Object.assign(dialogs, { savePath: "", openPaths: [], asked: [], messages: [], answers: [] });
   Object.assign(menus, { roles: [], popups: [] });
   resetScreen();
+  blockers.clear();
+  nextBlocker = 0;
   shownInFolder.length = 0;
   openedOutside.length = 0;
   world = {
@@ -294,6 +307,7 @@ session.defaultSession satisfies Part<
 protocol satisfies Part<Electron.Protocol, "registerSchemesAsPrivileged">;
 protocol.handle satisfies Electron.Protocol["handle"];
 shell satisfies Part<Electron.Shell, "openExternal" | "openPath" | "showItemInFolder">;
+powerSaveBlocker satisfies Part<Electron.PowerSaveBlocker, "start" | "stop">;
 clipboard satisfies Part<Electron.Clipboard, "writeText">;
 screen.getDisplayMatching satisfies (rectangle: Electron.Rectangle) => Part<Electron.Display, "workArea">;
 BrowserWindowDouble.prototype satisfies Part<Electron.BrowserWindow, WindowNames>;
