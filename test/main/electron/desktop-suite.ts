@@ -182,6 +182,44 @@ export function desktopSuite<Kind extends Application>(
       expect(studio.speed).toMatchObject({ status: "done", words: "" });
     });
 
+    it("continues a demonstration and plays an experiment, and has both after a reload", async () => {
+      await call("cluster.new", { nodes: 3, load: 0, replication: { antiEntropyInterval: 0 } });
+      await call("hand.set", { on: true });
+      onTestFinished(async () => {
+        await call("hand.set", { on: false });
+        await call("pace.set", { pace: "real" });
+        await page.locator('[data-part="cluster"] [data-node="node-3"]').waitFor();
+      });
+      await call("data.put", { node: "node-1", key: "cart", value: "milk", w: 1 });
+      const { earlier, waiting } = await call("hand.continue", {});
+      expect(waiting.map(({ to }) => to).toSorted()).toEqual(["node-2", "node-3"]);
+
+      const text =
+        "name: put\ncluster: { nodes: [A, B] }\nsteps: [{ do: { put: { node: A, key: k, value: v } } }]";
+      const { scenario } = await call("scenario.open", { name: "put.yaml", content: btoa(text) });
+      const experiment = async () => (await call("lab.state", {})).studio.experiment;
+      await call("experiment.start", { from: { scenario: scenario! }, settings: ["w=1"] });
+      await eventually(async () => expect(await experiment()).toMatchObject({ status: "over", error: null }));
+      await call("experiment.run", { column: 1 });
+
+      await Promise.all([page.waitForEvent("load"), application.chooseInMenu("page.reload")]);
+      await page.getByText("After step 1 of 1.").waitFor();
+      await page
+        .locator('[data-part="waiting"]')
+        .getByRole("button", { name: /^Deliver\b/ })
+        .first()
+        .waitFor();
+      await eventually(async () =>
+        expect((await experiment())?.real).toMatchObject({ status: "over", error: null }),
+      );
+      const { columns } = await call("experiment.result", {});
+      expect(columns.map(({ real }) => real?.whole.requests)).toEqual([undefined, 1]);
+      const { session, byHand } = await call("lab.state", {});
+      expect(session.id).not.toBe(earlier);
+      expect(byHand?.waiting).toEqual(waiting);
+      expect(application.complaints).toEqual([]);
+    });
+
     more(() => application);
 
     it("ends its nodes when it quits, and starts again on the slides of a recording, without a cluster until it is asked", async () => {
