@@ -113,7 +113,10 @@ describe("the menu bar", () => {
       const named = Object.values(layout).flat().flatMap(idsAt);
       const ids = bar().allItems.flatMap(({ options }) => options.id ?? []);
       const missing = named.filter((name) => name !== "-" && !ids.some((id) => matchesGlob(id, name)));
-      expect(missing, "only an open comparison has its commands").toEqual(["compare.*"]);
+      expect(missing, "these need zones, or an open comparison").toEqual([
+        ...["kill", "pause", "restart", "isolate", "add", "latency"].map((act) => `zone.${act}.*`),
+        "compare.*",
+      ]);
     }
   });
 
