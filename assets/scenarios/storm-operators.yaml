@@ -2,7 +2,7 @@
 name: What operators do to a cluster
 about: >
   Machines are stopped gracefully and started again, one by one or all at once; disks are lost, clocks too; machines
-  never come back, are removed and replaced under their old names. Tombstones are purged after four seconds, so that a
+  never come back, are removed and replaced under their old names. Tombstones are purged after eight seconds, so that a
   node can return with keys whose tombstones are gone. Each run has three of these kinds of fault, so that rare
   combinations occur more often. Nothing that was acknowledged may be missing, whatever the nodes believe of each
   other's writes, and in the end every key can be read and written.
@@ -13,7 +13,8 @@ cluster:
   w: 2
   replication:
     antiEntropyInterval: 1s
-    tombstoneLifetime: 4s
+    # No message may take longer than a tombstone lives, and slow-leave delays some by up to 7s.
+    tombstoneLifetime: 8s
     hintLifetime: 2s
     conflicts: { last-: last-write-wins, count-: counter, set-: set }
 load:

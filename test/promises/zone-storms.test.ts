@@ -6,3 +6,8 @@ import { complaintsOf, zoneStorms } from "./zone-storms.ts";
 it.each(sweepOver(zoneStorms.toReversed(), 4))("$storm with $variant", (storm) => {
   expect(complaintsOf(storm, 1)).toEqual([]);
 });
+
+it("storm-operators keeps a tombstone until a slow handover of its key has arrived", () => {
+  const storm = "assets/scenarios/storm-operators.yaml";
+  expect(complaintsOf({ storm, variant: "adoption after all have left" }, 210)).toEqual([]);
+});

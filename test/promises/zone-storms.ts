@@ -81,23 +81,12 @@ function withKills(planned: Plan["faults"], index: number): Plan["faults"] {
   return faults.sort((one, other) => one.at - other.at);
 }
 
-/** The store assumes that no message takes longer than a tombstone lives, but a slow leave delays some by up to 7 s. */
-function withinLifetime(plan: Plan, lifetime = Infinity): Plan {
-  const most = lifetime - 500;
-  const faults = plan.faults.map((fault) => {
-    const { do: action } = fault;
-    if (action.name !== "rule" || (action.value.by ?? 0) <= most) return fault;
-    return { ...fault, do: { ...action, value: { ...action.value, by: most } } };
-  });
-  return { ...plan, faults };
-}
-
 function zoneScenario({ storm, variant }: ZoneStorm, seed: number): Scenario {
   const plain = parseScenario(readFileSync(join(import.meta.dirname, "../..", storm), "utf8"), storm);
   const { layout, adoption } = variants[variant];
   const cluster = { ...plain.cluster, zones: layout(plain.cluster.nodes), zoneAware: adoption === null };
   const plan = adoption === null ? planOf(plain, seed) : planWithAdoption(plain, seed, adoption);
-  return { ...plain, cluster, planned: withinLifetime(plan, cluster.replication?.tombstoneLifetime) };
+  return { ...plain, cluster, planned: plan };
 }
 
 /** The expectations that do not hold with this seed. */

@@ -66,7 +66,8 @@ const ways = {
     expect: [{ "causal-sessions": true }],
   },
   operators: {
-    replication: { tombstoneLifetime: "4s", hintLifetime: "2s" },
+    // Longer than the delays of a slow leave.
+    replication: { tombstoneLifetime: "8s", hintLifetime: "2s" },
     load: { prefixes, keys: 1, contexts: 0.3 },
     moreFaults: [
       "clock",

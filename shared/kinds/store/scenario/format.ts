@@ -123,7 +123,8 @@ const conditionTexts: Texts<typeof conditions> = {
 const faults = {
   join: "A new node joins, and is removed again.",
   leave: "A node is removed, and joins again.",
-  "slow-leave": "A node stops while its rebalancing messages are delayed by seconds, and starts again.",
+  "slow-leave":
+    "A node stops while its rebalancing messages are delayed by up to 7 seconds, and starts again. `tombstoneLifetime` must be longer than that.",
   "lose-disk": "Fewer than w nodes, but at least one, are killed, and start again with empty disks.",
   "lose-owners": "As many nodes as a key has replicas are killed, and start again with empty disks.",
   replace: "Fewer than w nodes, but at least one, are killed and removed. New ones join under their names.",
