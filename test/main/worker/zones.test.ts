@@ -1,4 +1,6 @@
 /** Zones on real processes: the status, and the refusals of nodes and releases that do not fit. */
+import { cpSync } from "node:fs";
+import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { inProcess } from "../../command/in-process.ts";
 import { eventually, freePort, patient, TestCluster } from "./cluster.ts";
@@ -40,6 +42,15 @@ it("a cluster with zones lists them, and refuses what does not fit", async () =>
   await second.signal("SIGKILL");
   const old = cluster.spawn("node-2", await freePort(), { flags, entry }, second.dataDir);
   await expect(old.ready()).rejects.toThrow("has format 6");
+
+  // The archive has no `restore`, but its node reads a file of `snapshots/` with the same code.
+  const [backup, copy] = [join(cluster.root, "backup"), join(cluster.root, "copy")];
+  expect(inProcess(["snapshot", second.dataDir, "--out", backup])).toMatchObject({ status: 0 });
+  cpSync(backup, join(copy, "snapshots", "000000000001.snapshot"));
+  const onFiles = [...flags, "--log=file", "--snapshots=file"];
+  const reader = cluster.spawn("node-2", await freePort(), { flags: onFiles, entry }, copy);
+  await expect(reader.ready()).rejects.toThrow("has format 2 and this Lightcone reads up to 1");
+
   for (const dataDir of [second.dataDir, `${second.dataDir}-empty`]) {
     const moved = cluster.spawn("node-2", second.port, { flags: [...joining, "--zone=eu-c"] }, dataDir);
     expect((await moved.exit).code).toBe(2);

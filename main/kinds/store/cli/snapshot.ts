@@ -19,6 +19,8 @@ import { targetAt, TargetError } from "../../../cli/storage/target.ts";
 import { databasePath, removeDatabase } from "../../../storage/node-database.ts";
 import { kv } from "../../../../shared/kinds/store/tables/modules/core.ts";
 import { markFor } from "../../../../shared/node/tables/downgrade-mark.ts";
+import { dependsOnZones } from "../../../../shared/kinds/store/replica/durable.ts";
+import { snapshotFormatVersion, zonesSnapshotFormat } from "../../../storage/snapshots/frames.ts";
 import { beginMarked, missingMark } from "../../../storage/snapshots/marked.ts";
 
 interface SnapshotFlags extends CredentialFlags {
@@ -49,7 +51,7 @@ export function snapshotCommand(): Command {
       }
       const lines =
         flags.url === undefined
-          ? ofStopped(dataDir, flags, new Schema(withUserModules(loadModules(flags.module))))
+          ? snapshotStopped(dataDir, flags, new Schema(withUserModules(loadModules(flags.module))))
           : await ofRunning(new NodeClient(flags.url, readCredentials(flags)));
       print(...lines);
     });
@@ -60,7 +62,8 @@ For a stopped node, this replays the log and saves the resulting state as a snap
 and replays only the later transactions. A running node takes snapshots automatically, or on request with --url, and
 keeps them in its data directory.`;
 
-function ofStopped(dataDir: string, { out }: SnapshotFlags, schema: Schema): string[] {
+/** Returns the lines to print. */
+export function snapshotStopped(dataDir: string, { out }: SnapshotFlags, schema: Schema): string[] {
   if (isDirectoryInUse(dataDir)) {
     throw new TargetError(
       `A node is running on ${dataDir}: stop it first, or name its address to have it take the snapshot itself, e.g. --url localhost:8081.`,
@@ -79,7 +82,7 @@ function ofStopped(dataDir: string, { out }: SnapshotFlags, schema: Schema): str
     isUnused = false;
     const lines = [...recovered.lines, ...taken(node, recovered)];
     recovered.log.close();
-    if (out !== undefined) lines.push(exported(node, recovered.position, out));
+    if (out !== undefined) lines.push(exported(node, recovered, out));
     return lines;
   } finally {
     node.close();
@@ -100,11 +103,17 @@ function taken({ owner, snapshots }: StoppedNode, recovered: ReturnType<typeof r
 const describe = ({ name, rows, bytes, position }: SnapshotInfo) =>
   `${plural(rows, "row")} as of transaction ${position}, ${sizeText(bytes)}, ${name}`;
 
-function exported({ owner, snapshots }: StoppedNode, position: number, out: string): string {
+function exported(
+  { owner, snapshots }: StoppedNode,
+  { position, tables }: ReturnType<typeof recover>,
+  out: string,
+): string {
   const snapshot = snapshots.open(position);
   const { clock, at, versions, index } = snapshot.info;
   const mark = missingMark(kv.downgradeMark, snapshot.info, snapshot.rows());
-  const file = { begin: (head: SnapshotHead) => snapshotFileWriter(out, owner, head) };
+  // The file leaves node.db behind, whose format keeps earlier releases away from a node with a zone.
+  const format = dependsOnZones(tables) ? zonesSnapshotFormat : snapshotFormatVersion;
+  const file = { begin: (head: SnapshotHead) => snapshotFileWriter(out, owner, head, format) };
   const { bytes } = writeRows(
     beginMarked(file, { position, clock, at, versions, index }, mark),
     snapshot.rows(),

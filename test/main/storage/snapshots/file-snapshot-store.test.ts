@@ -175,13 +175,13 @@ describe("a snapshot file that is not what was written", () => {
       expect(() => openAs(owner)).toThrow(words);
     }
     const newer = Buffer.from(whole);
-    newer.writeUInt32LE(2, 8);
+    newer.writeUInt32LE(3, 8);
     expect(look(disk, 5).error).toBe(null);
     replaceWhole(disk, path(5), withPrefixChecksum(newer));
     disk.open(`${path(9)}.tmp`, "create").close();
     expect(kindOf(() => openOn(disk))).toBe("newer_format");
     expect(() => openOn(disk)).toThrow(
-      "has format 2 and this Lightcone reads up to 1; use the newer Lightcone",
+      "has format 3 and this Lightcone reads up to 2; use the newer Lightcone",
     );
     expect(disk.list(`${dataDir}/snapshots`)).toEqual(["000000000005.snapshot", "000000000009.snapshot.tmp"]);
   });

@@ -14,6 +14,7 @@ import { join } from "node:path";
 import Database from "better-sqlite3";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openSnapshotFile } from "../../../../../main/cli/storage/snapshot-file.ts";
+import { snapshotStopped } from "../../../../../main/kinds/store/cli/snapshot.ts";
 import { openStopped } from "../../../../../main/kinds/store/cli/stopped-node.ts";
 import { restore, type RestoreOptions } from "../../../../../main/kinds/store/cli/restored-directory.ts";
 import { lockDirectory } from "../../../../../main/storage/directory-lock.ts";
@@ -114,6 +115,21 @@ describe("lightcone snapshot", () => {
     expect(after.mark).toEqual({ cause: "restore", lastPurge: 0 });
     expect(after.digest).toBe(before.digest);
     expect(after.owner).toEqual(owner);
+  });
+
+  it.each([
+    ["without a zone", undefined, 1],
+    ["with a zone", "eu-a", 2],
+  ])("exports a node %s in a format that can be restored", (_, zone, format) => {
+    const [path, out, back] = [fresh(), `${fresh()}.snapshot`, fresh()];
+    const row = { n: 3, virtualNodes: 150, w: 2, ...(zone && { zone }) };
+    makeDataDirectory(path, 10, [{ module: "node", table: "self", key: "ring", row }]);
+    snapshotStopped(path, { out }, new Schema(builtInModules));
+    const bytes = readFileSync(out);
+    expect(bytes.readUInt32LE(8)).toBe(format);
+    expect(bytes.equals(readFileSync(join(path, "snapshots", "000000000010.snapshot")))).toBe(format === 1);
+    expect(lightcone("restore", out, back)).toMatchObject({ status: 0 });
+    expect(started(back).digest).toBe(started(path).digest);
   });
 
   it("finds the end of the log in a snapshot already, the second time", () => {
