@@ -1,7 +1,12 @@
-/** What a start does about zones, where no scenario can show it. */
+/** What a start, a cleanup and a backup do about zones, where no scenario can show it. */
 import type { BrokenStore } from "./types.ts";
 
 const foundBy = "test/shared/kinds/store/replication/rebalance/zone-changes.test.ts";
+const restored = "test/shared/kinds/store/replica/restored.test.ts";
+const formerZones = {
+  file: "shared/kinds/store/replication/rebalance/start.ts",
+  find: "former.zone === undefined ? undefined : ring.zones",
+};
 
 export const zoneStores: readonly BrokenStore[] = [
   {
@@ -10,6 +15,13 @@ export const zoneStores: readonly BrokenStore[] = [
     edits: [{ file: "main/storage/start-marks.ts", find: "hasZones?.(tables) === true", put: "false" }],
     foundBy: "test/main/storage/start-marks.test.ts",
     breaks: "has a format of its own",
+  },
+  {
+    name: "backup-with-zones-leaves-no-mark",
+    rule: "earlier releases refuse a backup with zones",
+    edits: [{ file: "main/kinds/store/cli/snapshot.ts", find: "dependsOnZones(tables)", put: "false" }],
+    foundBy: "test/main/kinds/store/cli/snapshot.test.ts",
+    breaks: "exports a node with a zone",
   },
   {
     name: "empty-disk-takes-any-zone",
@@ -32,5 +44,28 @@ export const zoneStores: readonly BrokenStore[] = [
     ],
     foundBy,
     breaks: "a disk without the settings of its ring",
+  },
+  {
+    name: "former-ring-forgets-zones",
+    rule: "the former ring of a start has the zones that it had",
+    edits: [{ ...formerZones, put: "undefined" }],
+    foundBy: restored,
+    breaks: "a ring with zones changed",
+  },
+  {
+    name: "former-ring-has-new-zones",
+    rule: "the ring before an adoption has no zones",
+    edits: [{ ...formerZones, put: "ring.zones" }],
+    foundBy: restored,
+    breaks: "zones were adopted",
+  },
+  {
+    name: "fingerprint-forgets-zones",
+    rule: "an owner confirms a cleanup only to a node that knows the same zones",
+    edits: [
+      { file: "shared/kinds/store/replication/cleanup.ts", find: '${zone ? `${zone};` : ""}', put: "" },
+    ],
+    foundBy: "test/shared/kinds/store/replica/cleanup.test.ts",
+    breaks: "a member in another zone",
   },
 ];

@@ -1,6 +1,6 @@
 /** Cleanup on command: whole replicas, virtual time. Its races are in test/promises/scenarios/cleanup. */
 import { expect, it } from "vitest";
-import { asKey } from "../../../../../shared/ids.ts";
+import { asKey, asNodeId } from "../../../../../shared/ids.ts";
 import type { LogDurability } from "../../../../../shared/kinds/store/replication/types.ts";
 import { Cluster } from "./cluster.ts";
 
@@ -115,4 +115,45 @@ it("drops the copies of a read with a higher n, and counts those of a write", ()
   expect(copies()).toBe(20);
   const extra = nodes.reduce((sum, node) => sum + cleanUp(cluster, node).extraCopies, 0);
   expect([copies(), extra]).toEqual([13, 3]);
+});
+
+it("keeps the keys of an owner that knows a member in another zone", () => {
+  const cluster = new Cluster({ n: 3, r: 1, w: 1 }, "lab", undefined, { antiEntropyInterval: 0 });
+  cluster.zones = { "node-1": "a", "node-2": "b", "node-3": "c", "node-4": "d" };
+  cluster.startAll(3);
+  for (const key of keysUpTo(40)) cluster.ask("node-1", { op: "put", key, value: "v" });
+  cluster.start("node-4", ["node-1"]);
+  cluster.settle(4);
+
+  // With R + W ≤ N, each half admits node-5 without the other, so its two records get the same version.
+  const halves = { a: ["node-1", "node-2"], b: ["node-3", "node-4"] };
+  for (const node of cluster.up) cluster.kill(node);
+  for (const [zone, half] of Object.entries(halves)) {
+    for (const node of half) cluster.start(node);
+    cluster.zones["node-5"] = zone;
+    cluster.start("node-5", half, true);
+    cluster.runUntil(
+      () =>
+        cluster.up.every(
+          (node) => cluster.replica(node).ring.nodes.length === 5 && cluster.replica(node).isSettled,
+        ),
+      60_000,
+    );
+    for (const node of cluster.up) cluster.kill(node);
+    cluster.wipe("node-5");
+  }
+  for (const node of Object.values(halves).flat()) cluster.start(node);
+  cluster.settle(4);
+  cluster.run(3_000);
+  expect(cluster.up.map((node) => cluster.replica(node).ring.zones?.[asNodeId("node-5")])).toEqual([
+    "a",
+    "a",
+    "b",
+    "b",
+  ]);
+  expect(new Set(cluster.up.map((node) => cluster.replica(node).topology.epoch)).size).toBe(1);
+
+  const { dropped, obstacles } = cleanUp(cluster, "node-1");
+  expect(dropped).toBe(0);
+  expect([...obstacles.values()]).toContain("other_ring");
 });

@@ -12,12 +12,13 @@ const kept = keysOf("kept");
 const deleted = keysOf("deleted");
 const single = { n: 1, r: 1, w: 1 };
 
-function filled(nodes: number, quorum = { n: 3, r: 2, w: 2 }): Cluster {
+function filled(nodes: number, quorum = { n: 3, r: 2, w: 2 }, zones: Cluster["zones"] = {}): Cluster {
   const cluster = new Cluster(quorum, "lab", noRarePaths, {
     tombstoneLifetime: 3_000,
     hintLifetime: 2_000,
     antiEntropyInterval: 1_000,
   });
+  cluster.zones = zones;
   cluster.startAll(nodes);
   for (const key of [...kept, ...deleted]) cluster.ask("node-1", { op: "put", key, value: "v" });
   return cluster;
@@ -263,6 +264,63 @@ describe("a restored node", () => {
     cluster.settle(1);
     expectValues(cluster, kept, ["v"]);
   });
+});
+
+describe("restored nodes with zones", () => {
+  const layout = { "node-1": "a", "node-2": "b", "node-3": "a", "node-4": "b" };
+  const pairs = { n: 2, r: 1, w: 2 };
+
+  it.each([
+    { change: "zones were adopted", before: {}, virtualNodes: 150, restored: ["node-1", "node-3"] },
+    { change: "a ring with zones changed", before: layout, virtualNodes: 7, restored: ["node-1", "node-2"] },
+  ])("keep the keys that only they owned before $change", ({ before, virtualNodes, restored }) => {
+    const cluster = filled(4, pairs, before);
+    // The zones decide about few of the keys of these two nodes.
+    const keys = ["a", "b", "c", "d"].flatMap(keysOf);
+    for (const key of keys) cluster.ask("node-1", { op: "put", key, value: "v" });
+    const backups = new Map(restored.map((node) => [node, backUp(cluster, node)]));
+    purge(cluster);
+    for (const node of cluster.up) cluster.kill(node);
+    cluster.zones = layout;
+    cluster.virtualNodes = virtualNodes;
+    for (const node of cluster.machines.keys()) if (!backups.has(node)) cluster.start(node);
+    for (const [node, backup] of backups) restore(cluster, node, backup);
+    cluster.settle(4);
+    expectValues(cluster, keys, ["v"]);
+  });
+
+  /** A cluster that has adopted zones, and a backup of node-1 from before that. */
+  function adopted(): { cluster: Cluster; backup: Restored } {
+    const cluster = filled(4, pairs);
+    const backup = backUp(cluster, "node-1");
+    for (const node of cluster.up) cluster.kill(node);
+    cluster.zones = { ...layout };
+    for (const node of cluster.machines.keys()) cluster.start(node);
+    cluster.settle(4);
+    return { cluster, backup };
+  }
+
+  it("resync from a backup that is older than the zones", () => {
+    const { cluster, backup } = adopted();
+    const later = keysOf("later");
+    for (const key of later) cluster.ask("node-1", { op: "put", key, value: "v" });
+    purge(cluster);
+    restore(cluster, "node-1", backup);
+    expectUnharmed(cluster);
+    expectValues(cluster, later, ["v"]);
+  });
+
+  it.each(["older", "newer"])(
+    "are refused in another zone, with a backup that is %s than the zones",
+    (age) => {
+      const { cluster, backup } = adopted();
+      cluster.zones["node-1"] = "b";
+      restore(cluster, "node-1", age === "older" ? backup : backUp(cluster, "node-1"));
+      cluster.run(3_000);
+      expect(cluster.replica("node-1").zoneRefusal).toContain("node-1 is a member in zone a");
+      expect(cluster.replica("node-2").ring.zones).toEqual(layout);
+    },
+  );
 });
 
 /** Its backup has all keys, like that of a former owner, and hints of them. One cut link keeps it asking. */
