@@ -137,20 +137,22 @@ describe("the start", () => {
   });
 });
 
+const heldIn = (state: object) => {
+  lab.emit("state", { ...withoutCluster, ...state } as never);
+  return [...electron.blockers.values()];
+};
+
+const statesWith = (status: string) =>
+  [
+    { run: { status } },
+    { hunt: { status } },
+    { speed: { status } },
+    { experiment: { status } },
+    { experiment: { status: "over", real: { status } } },
+  ].map((studio) => ({ studio }));
+
 it("keeps the system awake for as long as something runs", async () => {
   await start();
-  const heldIn = (state: object) => {
-    lab.emit("state", { ...withoutCluster, ...state } as never);
-    return [...electron.blockers.values()];
-  };
-  const statesWith = (status: string) =>
-    [
-      { run: { status } },
-      { hunt: { status } },
-      { speed: { status } },
-      { experiment: { status } },
-      { experiment: { status: "over", real: { status } } },
-    ].map((studio) => ({ studio }));
   for (const state of [...statesWith("running"), { load: { running: true } }, { continuing: { step: 0 } }]) {
     const held = ["prevent-app-suspension"];
     expect([heldIn(state), heldIn(state), heldIn({})], JSON.stringify(state)).toEqual([held, held, []]);
@@ -158,18 +160,18 @@ it("keeps the system awake for as long as something runs", async () => {
   expect(statesWith("cancelled").flatMap(heldIn)).toEqual([]);
 });
 
+/** Returns the messages about nodes that the command gets, and what is printed. */
+async function startFromTerminal(nodes: readonly object[], ...args: string[]) {
+  const send = vi.spyOn(process as { send(message: unknown): boolean }, "send").mockReturnValue(true);
+  const write = vi.spyOn(process.stdout, "write").mockReturnValue(true);
+  await start({ args: ["--from-terminal", ...args], nodes });
+  const sent = send.mock.calls.map(([message]) => message).filter((message) => "nodes" in Object(message));
+  return { sent, printed: write.mock.calls.join() };
+}
+
 describe("the nodes of the first cluster", () => {
   const crashed = { id: "node-1", status: "failed", error: "node-1 ended by SIGSEGV without saying why." };
   const killed = { id: "node-2", status: "killed", error: null };
-
-  /** Returns the messages about nodes that the command gets, and what is printed. */
-  async function startFromTerminal(nodes: readonly object[], ...args: string[]) {
-    const send = vi.spyOn(process as { send(message: unknown): boolean }, "send").mockReturnValue(true);
-    const write = vi.spyOn(process.stdout, "write").mockReturnValue(true);
-    await start({ args: ["--from-terminal", ...args], nodes });
-    const sent = send.mock.calls.map(([message]) => message).filter((message) => "nodes" in Object(message));
-    return { sent, printed: write.mock.calls.join() };
-  }
 
   it("are reported to the command if none starts, which then opens the browser", async () => {
     const { sent, printed } = await startFromTerminal([killed, crashed], "--kind=store");
