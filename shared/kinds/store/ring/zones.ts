@@ -32,7 +32,7 @@ export const placesOf = (nodes: readonly NodeId[], zones: Zones | undefined): re
     : nodes.map((node) => (zones[node] === undefined ? node : `${node}@${zones[node]}`));
 
 /** The nodes of each zone. Nodes without a zone count as one zone, whose name is empty. */
-export const nodesByZone = (nodes: readonly NodeId[], zones: Zones): Map<string, NodeId[]> =>
+const nodesByZone = (nodes: readonly NodeId[], zones: Zones): Map<string, NodeId[]> =>
   Map.groupBy(nodes, (node) => zones[node] ?? "");
 
 /** The first `wanted` of `nodes` by rank. `nodeAt` gives the node at each step of the walk. */

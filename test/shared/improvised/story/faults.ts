@@ -20,7 +20,8 @@ function claimsOf(fault: DrawnFault): string[] {
   const { text } = fault;
   const said = (words: object) => (Object.values(words) as string[]).filter((word) => text.includes(word));
   if (fault.kind === "partition") return fault.cut.map((link) => `cut ${link}`);
-  if (fault.kind === "rule") return [text.replace(":", "")];
+  // The rule of "Make these two differ" is shown under another name than it is recorded with.
+  if (fault.kind === "rule") return [text.replace(":", "").replace("suppress repair", "keep the difference")];
   if (fault.kind === "down")
     return [
       `down ${fault.node} ${text.replace(/removed|leave failed.*/, "stopped").replace(/ before sending.*/, "")}`,
@@ -151,7 +152,8 @@ const sides: Rule<Probed> = function* (drawn) {
       .flatMap(({ nodes, y }) => nodes.map((node) => ({ node, y })))
       .filter(({ node }) => fault.groups.flat().includes(node));
     const words = wordsOf(shapesOf(drawn, fault.event));
-    const hasWords = lanes.some(({ node }) => words.includes(node)) || /node/.test(words);
+    const hasWords =
+      lanes.some(({ node }) => words.includes(node)) || /node|overlapping majorities/.test(words);
     for (const a of lanes)
       for (const b of lanes) {
         const isDrawnApart = lines.some(({ y }) => (a.y - y) * (b.y - y) < 0);
