@@ -18,7 +18,7 @@ const load = (given: object) => paramsOf("load.set", [JSON.stringify(given)]);
 
 it("refuses names that a command does not know, and takes those it knows in other letters", () => {
   expect(() => load({ running: true, rate: 200 })).toThrow(
-    'load.set has no parameter "rate": it takes running, opsPerSecond and to.',
+    'load.set has no parameter "rate": it takes running, opsPerSecond, to and client.',
   );
   expect(() => load({ running: true, opsPerSec: 200 })).toThrow('did you mean "opsPerSecond"?');
   expect(load({ running: true, ops_per_second: 200 })).toEqual({ running: true, opsPerSecond: 200 });
