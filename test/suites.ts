@@ -25,8 +25,8 @@ const patterns = {
   /** Pure code over all shipped lessons and all recorded runs. The sweeps of `quick` run here too, with all their cases. */
   sweeps: [
     "test/shared/what-ifs/*.test.ts",
-    "test/assets/{scenarios,slides}.test.ts",
-    "test/promises/promises.test.ts",
+    "test/assets/{scenarios,slides,retry-storm,zone-outage}.test.ts",
+    "test/promises/{promises,zone-storms}.test.ts",
     "test/broken/systems/recorded.test.ts",
     "test/broken/sound.test.ts",
   ],

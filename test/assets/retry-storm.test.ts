@@ -5,7 +5,6 @@ import { parseScenario } from "../../shared/scenario/parse.ts";
 import { runFigures } from "../../shared/trace/outline/run-figures.ts";
 import { finish } from "../../shared/work.ts";
 import { played } from "../shared/explain/causes/played.ts";
-import { sweepOver } from "../sweep.ts";
 import { complaints, textOf } from "./scenarios.ts";
 
 const file = "retry-storm.yaml";
@@ -19,13 +18,11 @@ it("holds, and all requests still fail 40 s after the pause", () => {
   expect(recovery!.ms).toBeGreaterThan(40_000);
 });
 
-it.each(
-  sweepOver([
-    ["client.retries=0", true],
-    ["capacity.queue=10", true],
-    ["client.backoff=200ms", false],
-  ]),
-)("with %s, it recovers: %s", (setting, isRecovered) => {
+it.each([
+  ["client.retries=0", true],
+  ["capacity.queue=10", true],
+  ["client.backoff=200ms", false],
+])("with %s, it recovers: %s", (setting, isRecovered) => {
   const [, column] = columnsOf(finish(planScenario(parseScenario(textOf(file), file))), [setting]);
   expect(finish(seedFigures(column!.scenario, 1)).intervals[0]!.recovery).toMatchObject({ isRecovered });
 });

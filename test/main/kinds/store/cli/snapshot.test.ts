@@ -128,7 +128,7 @@ describe("lightcone snapshot", () => {
     const bytes = readFileSync(out);
     expect(bytes.readUInt32LE(8)).toBe(format);
     expect(bytes.equals(readFileSync(join(path, "snapshots", "000000000010.snapshot")))).toBe(format === 1);
-    expect(lightcone("restore", out, back)).toMatchObject({ status: 0 });
+    restore(restoring(out, back), null);
     expect(started(back).digest).toBe(started(path).digest);
   });
 
