@@ -19,9 +19,9 @@ tbody { border-top: 1px solid var(--line); break-inside: avoid; }
 tbody tr:first-child > * { padding-top: 0.6em; }
 tbody tr:last-child > * { padding-bottom: 0.6em; }
 [scope="row"] { padding-left: 1em; }
-td div { display: grid; grid-template-columns: minmax(8.5em, max-content) minmax(5em, 1fr); gap: 0.6em; align-items: center; text-align: right; }
+td div { display: grid; grid-template-columns: minmax(8.5em, max-content) 5em; gap: 0.6em; align-items: center; text-align: right; }
 b { color: var(--text); font-weight: 600; }
-svg { width: 100%; max-width: 8em; height: 0.85em; fill: var(--quiet); }
+svg { width: 100%; height: 0.85em; fill: var(--quiet); }
 .failure svg { fill: var(--failure); }
 .anomaly svg { fill: var(--anomaly); }
 .same svg { fill: var(--same); }

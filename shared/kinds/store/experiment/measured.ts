@@ -14,8 +14,12 @@ export function measuredIn(pages: Iterable<readonly RecordedEvent[]>): MeasuredR
     (fold ??= new OutlineFold(page[0]!)).take(page);
   }
   if (fold === undefined) return undefined;
-  const differences = withoutHeadline(fold.chart().conditions).filter(
-    ({ kind }) => kind === "slow" || kind === "skipped",
+  const { conditions, sums } = fold.chart();
+  const firstMs = Math.min(...sums.marks.map(({ at }) => at)) - sums.origin;
+  // A lab starts in slow motion, which does not matter if it was over before the first request.
+  const differences = withoutHeadline(conditions).filter(
+    ({ kind, periods }) =>
+      kind === "skipped" || (kind === "slow" && periods.some(({ to }) => (to ?? Infinity) > firstMs)),
   );
   return { ...figuresOfFold(fold), conditions: describeConditions(differences) };
 }
