@@ -36,6 +36,8 @@ export interface FaultImpact extends Pick<FaultPeriod, "sides" | "zones">, Pick<
   /** Both are null while the fault lasts. */
   readonly after: Figures | null;
   readonly endedAt: TimeMs | null;
+  /** The lengths of "before" and "after", where an overlapping fault has cut them very short. */
+  readonly shortMs?: { readonly before?: number; readonly after?: number };
   /** The nodes that did not run throughout the time of its headline. */
   readonly unavailable: readonly string[];
   /** Absent while it or an overlapping fault lasts, and where the requests do not tell. */
@@ -72,6 +74,16 @@ export function outagesOf(all: readonly FaultPeriod[]): Map<FaultPeriod, Outage>
 function areOverlapping(a: TimeSpan, b: TimeSpan): boolean {
   const reachMs = isOverAtOnce(a) || isOverAtOnce(b) ? togetherMs : 0;
   return b.from < a.to + reachMs && a.from - reachMs < b.to;
+}
+
+const shortMsMax = 5_000;
+
+/** Null unless an overlapping fault leaves so little time before or after that the figures may mislead. */
+export function shortPhasesOf({ before, after, alongside }: Phases): FaultImpact["shortMs"] | null {
+  const lengths = Object.entries({ before, after }).flatMap(([name, span]) =>
+    span !== null && span.to - span.from < shortMsMax ? [[name, span.to - span.from] as const] : [],
+  );
+  return alongside.length === 0 || lengths.length === 0 ? null : Object.fromEntries(lengths);
 }
 
 /** "Before" and "after" reach to where another fault begins or ends, so that neither mixes two conditions. */

@@ -2,7 +2,7 @@
  * The table of a fault in words, for the window, reports and exported pages. It says "during" and never "because": the
  * figures tell only what happened at the same time.
  */
-import { counted, withCommas } from "../../text/phrases.ts";
+import { capitalised, counted, withCommas } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
 import { nodesLabel } from "../faults/labels.ts";
 import type { Figures, RequestCount } from "./figures.ts";
@@ -218,6 +218,10 @@ export function impactTable(impact: FaultImpact): ImpactTable {
     rows: rowsOf(columns, impact),
     notes: [
       ...notesOf(impact),
+      ...Object.entries(impact.shortMs ?? {}).map(
+        ([name, ms]) =>
+          `“${capitalised(name)}” covers only ${describeMs(ms)}, because another fault began or ended.`,
+      ),
       ...(columns.some(hasRetries) ? [retriesNote] : []),
       ...(impact.hasGap === true
         ? ["The recording has a gap in this period, so requests may be missing."]

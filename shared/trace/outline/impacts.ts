@@ -10,6 +10,7 @@ import {
   outagesOf,
   type Phases,
   phasesOf,
+  shortPhasesOf,
 } from "../impact/phases.ts";
 import { type Recovery, recoveryOf } from "../impact/recovery.ts";
 import type { Throughput } from "./throughput.ts";
@@ -185,7 +186,7 @@ export class Impacts {
     const from = [before, during, after, hasGap, unavailable.join(), JSON.stringify(recovery)];
     const known = this.#made.get(row);
     if (known !== undefined && areSame(known.from, from)) return known.row;
-    const endedAt = after && period.to;
+    const [endedAt, shortMs] = [after && period.to, shortPhasesOf(phases)];
     const span = { from: phases.before.from, to: phases.after?.to ?? null };
     const made = {
       ...row,
@@ -200,6 +201,7 @@ export class Impacts {
         ...(period.zones && { zones: period.zones }),
         alongside: phases.alongside,
         ...(recovery !== null && { recovery }),
+        ...(shortMs && { shortMs }),
         ...(isBrief && { isBrief }),
         ...(hasGap && { hasGap }),
         ...(this.#findsStaleReads && { findsStaleReads: true }),
