@@ -113,7 +113,11 @@ export function CapacityDialog() {
     rate: String(capacity?.rate ?? 20),
     queue: String(capacity?.queue ?? queueMax),
   });
-  const total = value && `${withCommas(Math.round(10 * value.rate * nodes.length) / 10)} a second in all`;
+  const total = value && withCommas(Math.round(10 * value.rate * nodes.length) / 10);
+  const hints = [
+    total && `${total} a second in all.`,
+    load.running && `The load sends ${load.opsPerSecond}.`,
+  ];
   return (
     <FormDialog
       title="Node capacity"
@@ -126,7 +130,7 @@ export function CapacityDialog() {
       <div className={styles["pair"]}>
         <InputField
           label="Requests a second per node"
-          hint={load.running ? `${total}. The load sends ${load.opsPerSecond}.` : `${total}.`}
+          hint={hints.filter(Boolean).join(" ")}
           data-focus
           inputMode="decimal"
           {...field("rate")}

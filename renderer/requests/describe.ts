@@ -40,10 +40,11 @@ export function describeThroughput(
   { columns, columnMs }: ThroughputSums,
   column: number,
 ): string {
-  const { requests, failed, retries, queue, capacity } = columns[column]!;
+  const { requests, failed, retries, queue, rejected, capacity } = columns[column]!;
   const parts = [
     describeCount({ requests, failed }),
     counted(retries, "retry", "retries"),
+    ...(rejected === 0 ? [] : [`${withCommas(rejected)} rejected as busy`]),
     ...(capacity === null ? [] : [`longest queue ${withCommas(queue)}`]),
   ];
   const middle = charted.sums.origin + (column + 0.5) * columnMs;

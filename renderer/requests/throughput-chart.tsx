@@ -98,9 +98,14 @@ export function ThroughputChart({ charted, throughput, cursor, onFault, onMoment
   };
   const attempts = columns.reduce((sum, { requests, retries }) => sum + requests + retries, 0);
   const caveat = columns.some(({ capacity }) => capacity !== null) ? ` ${capacityCaveat}` : "";
+  const rejected = columns.reduce((sum, column) => sum + column.rejected, 0);
+  const rejections =
+    rejected === 0
+      ? ""
+      : ` Full queues rejected ${counted(rejected, "attempt")}; those from outside the lab are not plotted.`;
   const reading =
     pointed === null
-      ? `${describeCount(sums)}, in ${counted(attempts, "attempt")}.${caveat}`
+      ? `${describeCount(sums)}, in ${counted(attempts, "attempt")}.${rejections}${caveat}`
       : describeThroughput(charted, throughput, within(pointed));
   const faults = { bands: layout?.bands ?? [], origin: sums.origin, onFault };
   const lineAt = (at: TimeMs) => ({

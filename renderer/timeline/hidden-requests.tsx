@@ -1,6 +1,6 @@
 /** Says how many requests the story of one key hides, and offers a way to them. */
 import { hiddenRequests, isForSubject } from "../../shared/pictures/story/hidden-requests.ts";
-import { latestRequest } from "../../shared/trace/clients/latest-request.ts";
+import { hasAttempts, latestRequest } from "../../shared/trace/clients/latest-request.ts";
 import { plural } from "../base/format.ts";
 import { labStore } from "../base/store.ts";
 import { followAllRequests, useSubject } from "../base/subject.ts";
@@ -22,6 +22,8 @@ export function HiddenRequests() {
       const latest = latestRequest(eventLog, eventLog.last, true);
       return {
         count: hiddenRequests(eventLog, subject, story, at),
+        // A node records each attempt of a retried request.
+        noun: hasAttempts(eventLog) ? "other attempt" : "other request",
         isWhole: eventLog.wholeFrom === null && eventLog.holds(cursor ?? Infinity),
         isLatest: latest !== undefined && isForSubject(eventLog, latest, subject),
       };
@@ -29,8 +31,8 @@ export function HiddenRequests() {
     [useSteadyModel(500), subject, story],
   );
   if (hidden === null || hidden.count <= 0) return null;
-  const { count, isWhole, isLatest } = hidden;
-  const text = `Hides ${isWhole ? "" : "at least "}${plural(count, "other request")}`;
+  const { count, noun, isWhole, isLatest } = hidden;
+  const text = `Hides ${isWhole ? "" : "at least "}${plural(count, noun)}`;
   return (
     <span className={styles["hidden"]}>
       <span title={text}>{text}</span>

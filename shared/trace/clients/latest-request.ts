@@ -17,6 +17,10 @@ export const arrives = ({ name, type, key }: RecordedEvent): boolean =>
   name === "request" && type === "local" && key !== undefined;
 
 export const allRequests = memoise((eventLog: EventLog) => listOf(eventLog, arrives));
+const attempts = memoise((eventLog: EventLog) =>
+  listOf(eventLog, (event) => arrives(event) && detailOf(event, "request").attempt !== undefined),
+);
+export const hasAttempts = (eventLog: EventLog): boolean => attempts(eventLog)().length > 0;
 const ownRequests = memoise((eventLog: EventLog) =>
   listOf(eventLog, (event) => arrives(event) && detailOf(event, "request").load !== true),
 );

@@ -56,6 +56,8 @@ export interface ThroughputColumn extends ChartCount {
   readonly retries: number;
   /** The longest request queue of any node. */
   readonly queue: number;
+  /** The attempts that full queues rejected. Those from outside the lab are in no other count. */
+  readonly rejected: number;
   /** The requests a second that the running nodes admit together. Null without a limit. */
   readonly capacity: number | null;
 }

@@ -30,6 +30,7 @@ import type { ClientOutcome, Witness } from "../impact/figures.ts";
 import type { TimeSpan } from "../search/subject.ts";
 import { isExit, isProcessStart } from "../faults/processes.ts";
 import type { FaultStream } from "./fault-stream.ts";
+import { duration } from "../../text/time.ts";
 
 /** After this time a request counts as unanswered, until an answer comes. */
 const patienceMs = 20_000;
@@ -105,6 +106,12 @@ function describeOutcome({ status, reply, givenUp }: Request, kind: RequestReade
   return status === "ok" ? "ok" : "no response";
 }
 
+/** ", after 2.5 s in the queue". Empty for a request that has hardly waited there. */
+export function describeQueueTime(asked: RecordedEvent | undefined): string {
+  const { queuedMs = 0 } = detailOf(asked, "request");
+  return queuedMs < 100 ? "" : `, after ${duration(Math.round(queuedMs / 100) * 100)} in the queue`;
+}
+
 const withSequel = (outcome: string, { sequel }: Request): string =>
   sequel === undefined ? outcome : `${outcome}, ${sequel}`;
 
@@ -137,7 +144,9 @@ function wordRow(
     // The run of a scenario has no event for a request that waits for a paused node.
     ...(at - sentAt > skewMs && { chosenAt: sentAt }),
     title: `${(asked.node === labLane ? sentTitle : kind.title)(asked, client)}, at ${nodeAsked(asked)}`,
-    ...(status !== "pending" && { outcome: withSequel(describeOutcome(request, kind), request) }),
+    ...(status !== "pending" && {
+      outcome: withSequel(describeOutcome(request, kind), request) + describeQueueTime(asked),
+    }),
     ...(status === "pending" && isByHand && { outcome: withSequel("waits", request) }),
     status,
     subject: {

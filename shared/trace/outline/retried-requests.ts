@@ -17,6 +17,7 @@ import type { Facts } from "./facts.ts";
 import type { Table } from "./journal.ts";
 import type { Parts, Watcher } from "./kind.ts";
 import type { Loads } from "./loads.ts";
+import { describeQueueTime } from "./requests.ts";
 import type { OutlineRow, RequestReader } from "./types.ts";
 
 /** What a node has recorded of one attempt. */
@@ -109,7 +110,8 @@ export class RetriedRequests implements Watcher {
       kind: "request",
       at,
       title: `${keyTitle(event)}, at ${listed([...new Set(attempts.map((each) => each.node))])}`,
-      outcome: this.#describeOutcome(attempts, reply),
+      outcome:
+        this.#describeOutcome(attempts, reply) + (first === reply ? describeQueueTime(served?.asked) : ""),
       status: isOk ? "ok" : "failed",
       subject: {
         key: (keyAsked(event) ?? null) as Key | null,

@@ -12,16 +12,17 @@ import type { TimeSpan } from "../search/subject.ts";
 import type { FaultStream } from "./fault-stream.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 
-type Column = Pick<ThroughputColumn, "retries" | "queue">;
+type Column = Pick<ThroughputColumn, "retries" | "queue" | "rejected">;
 
 const columnsMax = 1_024;
 /** A node reports the length of its queue at the end of a second. */
 const secondMs = 1_000;
-const empty: Column = { retries: 0, queue: 0 };
+const empty: Column = { retries: 0, queue: 0, rejected: 0 };
 
 const joined = (a: Column, b: Column = empty): Column => ({
   retries: a.retries + b.retries,
   queue: Math.max(a.queue, b.queue),
+  rejected: a.rejected + b.rejected,
 });
 
 export class Throughput {
@@ -55,8 +56,10 @@ export class Throughput {
         { at, rate: capacityIn(detailOf(event, "capacity"))?.rate ?? null },
       ];
     else if (isLab(event, "node-added")) this.#addedAt.set(fieldOf(event, "node") ?? "", at);
-    else if (isLocal(event, "queue") && this.#rates.value.length > 0)
-      this.#add(at - secondMs / 2, { ...empty, queue: detailOf(event, "queue").longest ?? 0 });
+    else if (isLocal(event, "queue") && this.#rates.value.length > 0) {
+      const { longest = 0, rejected = 0 } = detailOf(event, "queue");
+      this.#add(at - secondMs / 2, { ...empty, queue: longest, rejected });
+    }
   }
 
   /** The requests a second that the running nodes admit together. Null without a limit, or if it changes in the span. */

@@ -32,6 +32,9 @@ it("causes a retry storm from the menu Load, and charts it", { timeout: 240_000 
   await axe.look("client", "dialog");
   await page.keyboard.press("Escape");
   await openFromLoadMenu(page, "Node capacity…");
+  await form.getByLabel("Queue length").fill("3000");
+  await form.getByText(/at most 2/).waitFor();
+  expect(await form.textContent()).not.toContain("null");
   await form.getByRole("button", { name: "Remove the limit" }).click();
   await expect.poll(async () => (await running.state()).capacity).toBeUndefined();
   expect([...axe.found, ...real.complaints]).toEqual([]);

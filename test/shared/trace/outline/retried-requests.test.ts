@@ -106,7 +106,7 @@ it.each(seeds)("seed %i: a request counts once, and its latency covers all attem
 });
 
 it.each(seeds)("seed %i: the chart has the requests and retries of each second", (seed) => {
-  const { eventLog, attempts, requests, capacity } = runOf(seed);
+  const { eventLog, record, attempts, requests, capacity } = runOf(seed);
   const { sums, throughput } = chartOf(eventLog)!;
   const { columns, columnMs } = throughput!;
   const isIn = (column: number) => (each: { from: number }) =>
@@ -122,6 +122,9 @@ it.each(seeds)("seed %i: the chart has the requests and retries of each second",
     columns.map((each) => each.capacity),
     Math.max(...columns.map((each) => each.queue)),
   ];
+  const busy = record.calls.filter(({ answer }) => answer?.ok === false && answer.code === "busy").length;
+  // A node that is killed has not reported its last second, and an abandoned attempt learns of no rejection.
+  expect(columns.some(({ rejected }) => rejected > 0) || busy === 0).toBe(true);
   if (capacity === false) expect([new Set(limits), longest]).toEqual([new Set([null]), 0]);
   else {
     expect(limits).toContain(4 * capacity.rate);
@@ -141,6 +144,20 @@ it.each(seeds)("seed %i: the figures are the same when the events arrive in batc
     fold.chart();
   }
   expect(figuresOfFold(fold)).toEqual(runFigures(events));
+});
+
+it("the row of any request says how long it waited in a queue", () => {
+  const get = (client: string) => ({ background: true, do: { get: { node: "node-1", key: "k", client } } });
+  const { eventLog } = playedSource({
+    name: "Queue",
+    rarePaths: false,
+    cluster: { nodes: 3, capacity: { rate: 1 } },
+    steps: [get("a"), get("b")],
+  } as never);
+  const outcomes = outlineOf(eventLog).rows.flatMap(({ kind, outcome }) =>
+    kind === "request" ? outcome : [],
+  );
+  expect(outcomes.map((outcome) => outcome!.endsWith(", after 1 s in the queue"))).toEqual([false, true]);
 });
 
 it("a story shows an attempt as a success only if its client got the response", () => {
