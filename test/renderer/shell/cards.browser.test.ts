@@ -82,7 +82,11 @@ it("says that a clock ran backwards when a node has lost it", async () => {
   await running.call("node.restart", { node: "node-1", clock: "lose" });
   await running.untilAlive(["node-1", "node-2", "node-3"]);
   const labels = panel("timeline").locator("svg text");
+  // The story is laid out again for each new event, and a forced click does not wait for that.
+  await labels.getByText(/clock/).last().waitFor();
+  await real.idle();
   await labels.getByText("write early").last().click({ force: true });
+  await real.idle();
   await labels
     .getByText(/clock/)
     .last()
