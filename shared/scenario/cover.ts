@@ -7,8 +7,7 @@ import { codeFilesOf } from "./code-files.ts";
 import { type Scenario, scenarioSchema } from "./schema.ts";
 
 /** A part ends before the next line that is not indented. */
-const partsOfRun =
-  /^(?:steps|expect|label|changes|why|picture|calm|planned):.*\r?\n(?:(?:[ #].*)?\r?\n)*/gm;
+const partsOfRun = /^(?:steps|expect|label|changes|why|picture|calm|planned):.*\r?\n(?:(?:[ #].*)?\r?\n)*/gm;
 
 /** The scenario without those parts. Null when the whole file must be read, to find a mistake, its code or its captions. */
 export function parseCover(text: string): Scenario | null {

@@ -147,13 +147,15 @@ it.each(seeds)("seed %i: the figures are the same when the events arrive in batc
 });
 
 it("the row of any request says how long it waited in a queue", () => {
-  const get = (client: string) => ({ background: true, do: { get: { node: "node-1", key: "k", client } } });
   const { eventLog } = playedSource({
     name: "Queue",
     rarePaths: false,
     cluster: { nodes: 3, capacity: { rate: 1 } },
-    steps: [get("a"), get("b")],
-  } as never);
+    steps: ["a", "b"].map((client) => ({
+      background: true,
+      do: { get: { node: "node-1", key: "k", client } },
+    })),
+  });
   const outcomes = outlineOf(eventLog).rows.flatMap(({ kind, outcome }) =>
     kind === "request" ? outcome : [],
   );
