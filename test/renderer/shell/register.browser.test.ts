@@ -34,7 +34,7 @@ describe("the register in the window", () => {
   it("starts one from the dialog, writes and reads in a partition, and offers nothing of the store", async () => {
     const { page, running } = real;
     await page.evaluate('location.hash = "session=missing"');
-    const oldError = page.getByText(/There is no recording/);
+    const oldError = page.getByText(/^There is no recording/);
     await oldError.waitFor();
     await real.command("New cluster");
     const dialog = page.getByRole("dialog", { name: "New cluster" });

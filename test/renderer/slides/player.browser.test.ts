@@ -203,7 +203,7 @@ it("presents with F5, and keeps slide, prediction and presenting over a reload",
 
 it("jumps to a slide by its number, by its dot and from the counter", async () => {
   await press("9");
-  await page.getByText("There is no slide 9. The last one is 6.").waitFor();
+  await page.getByText(/^There is no slide 9\. The last one is 6\./).waitFor();
   await press("Enter");
   await slideIn(page, 0).waitFor();
   await press("2");
