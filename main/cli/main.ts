@@ -6,6 +6,7 @@
  */
 import { enableCompileCache, getCompileCacheDir } from "node:module";
 import { join } from "node:path";
+import { preventExitDeadlock } from "../terminal/exit-deadlock.ts";
 import { loadBundle } from "../worker/code-cache.ts";
 import type * as Bundle from "./bundle.ts";
 import { givesVerdict, supervisionVariable } from "./supervisor/supervised.ts";
@@ -16,6 +17,8 @@ const saveAfterMs = 5_000;
 // A desktop package runs this command with the variable set. A browser that inherited it would pass it on, and every
 // Electron application that it starts would run as plain Node.
 delete process.env["ELECTRON_RUN_AS_NODE"];
+
+preventExitDeadlock();
 
 const args = process.argv.slice(2);
 if (givesVerdict(args) && process.env[supervisionVariable] === undefined) {

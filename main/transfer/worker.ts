@@ -7,6 +7,7 @@ import { checkSession } from "../sessions/check.ts";
 import { SessionFile } from "../sessions/file.ts";
 import type { CheckProgress } from "../sessions/validate.ts";
 import type { HistoryJob, TransferJob, TransferNews } from "../lab/transfer.ts";
+import { preventExitDeadlock } from "../terminal/exit-deadlock.ts";
 import { exportTo } from "./export.ts";
 import { checkFile, commandOf, usualLimits } from "./history-file.ts";
 import { asSessionFiles, readImport } from "./import.ts";
@@ -67,6 +68,7 @@ async function work(job: TransferJob): Promise<TransferNews> {
   }
 }
 
+preventExitDeadlock();
 process.once("disconnect", () => process.exit());
 process.once("message", (job: TransferJob) => {
   void work(job)

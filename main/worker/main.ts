@@ -6,6 +6,7 @@
  */
 import { enableCompileCache, flushCompileCache, getCompileCacheDir } from "node:module";
 import { join } from "node:path";
+import { preventExitDeadlock } from "../terminal/exit-deadlock.ts";
 import { loadBundle } from "./code-cache.ts";
 import type * as Command from "./command.ts";
 
@@ -14,6 +15,7 @@ const saveAfterMs = 1_500 + Math.random() * 1_000;
 
 // A node goes on when nobody reads its notices any more.
 process.stderr.on("error", () => undefined);
+preventExitDeadlock();
 enableCompileCache();
 const { nodeCommand, prepareProcess } = import.meta.filename.endsWith(".ts")
   ? await loadSources()
