@@ -1307,7 +1307,7 @@ export type CommandParams = {
   "transfer.wait": { transfer: string };
   "transfer.write": { transfer: string; file: number; name: string; piece: string };
   undo: Record<string, never>;
-  /** Cuts a zone off from all other nodes, and replaces the present partition. */
+  /** Isolates a zone from all other nodes, and replaces the current partition. */
   "zone.isolate": { zone: string };
   /** Kills all nodes of a zone. Undo restarts them in one step. */
   "zone.kill": { zone: string };
@@ -1317,7 +1317,7 @@ export type CommandParams = {
   "zone.pause": { zone: string };
   /** Starts all nodes of a zone. Those that are running are killed first. */
   "zone.restart": { zone: string };
-  /** Lets the paused nodes of a zone go on. */
+  /** Resumes the paused nodes of a zone. */
   "zone.resume": { zone: string };
 };
 

@@ -322,11 +322,11 @@ export const commandSchemas = {
   "zone.kill": zone,
   /** Pauses all running nodes of a zone. */
   "zone.pause": zone,
-  /** Lets the paused nodes of a zone go on. */
+  /** Resumes the paused nodes of a zone. */
   "zone.resume": zone,
   /** Starts all nodes of a zone. Those that are running are killed first. */
   "zone.restart": zone,
-  /** Cuts a zone off from all other nodes, and replaces the present partition. */
+  /** Isolates a zone from all other nodes, and replaces the current partition. */
   "zone.isolate": zone,
   /** Sets the one-way latency between nodes of different zones. It is not a fault, so a heal leaves it. */
   "zone.latency": z.object({ ms: zoneLatencyMs }),

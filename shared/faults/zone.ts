@@ -59,7 +59,7 @@ export const zoneFaults = {
     undo: (zone) => ({ name: "resume-zone", value: zone }) as const,
     events: {},
   }),
-  "resume-zone": row(zoneName.describe("Lets the paused nodes of the zone continue."), {
+  "resume-zone": row(zoneName.describe("Resumes the paused nodes of the zone."), {
     needs,
     family: "pause",
     commands: ["zone.resume"],
