@@ -98,7 +98,7 @@ describe("real servers in the window", () => {
     const { page } = real;
     await start(editableSystem().path);
     await real.command("Put at A");
-    await sees('A answered put k = "1": ok');
+    await sees('A responded to put k = "1": ok');
     await bar().getByRole("button", { name: "Request…" }).click();
     const form = page.getByRole("dialog", { name: "Send a request" });
     await form.getByLabel("Operation").selectOption("do");
