@@ -106,3 +106,47 @@ promise(
     }
   },
 );
+
+promise(
+  {
+    release: "0.10.0",
+    page: "clusters.md",
+    says: "With N = 3 and three zones, each zone has one, so quorums survive the loss of a zone",
+  },
+  async (context) => {
+    const { lab, request } = await startLab(context, [...forScripts, "--nodes=4", "--zones=a,b,c"]);
+    for (const key of keys) await request("data.put", { node: "node-2", key, value: "v", w: 3 });
+    // Without zones, many keys would have two of their replicas on these two nodes.
+    await lab.call("zone.kill", { zone: "a" });
+    for (const key of keys) {
+      const { values } = await request("data.get", { node: "node-2", key, r: 2 });
+      assert.equal(values[0].value, "v");
+    }
+  },
+);
+
+promise(
+  {
+    release: "0.10.0",
+    page: "overload.md",
+    says: "Further ones get 503 `busy`",
+  },
+  async (context) => {
+    const { lab, request, urlOf } = await startLab(context, forScripts);
+    await request("data.put", { node: "node-1", key: "cart", value: "milk" });
+    const cart = new URL("/api/v1/data/cart", await urlOf(0));
+    const readTogether = () =>
+      Promise.all(
+        keys.map(async () => {
+          const response = await fetch(cart, { headers: { Connection: "close" } });
+          return { status: response.status, ...(await response.json()) };
+        }),
+      );
+    const rejected = async () => (await readTogether()).filter(({ error }) => error?.code === "busy");
+
+    assert.deepEqual(await rejected(), []);
+    await lab.call("capacity.set", { capacity: { rate: 1, queue: 2 } });
+    const [{ status, error }] = await rejected();
+    assert.deepEqual([status, error.definite], [503, true]);
+  },
+);
