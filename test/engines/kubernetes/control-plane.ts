@@ -43,6 +43,7 @@ export async function startControlPlane(dir: string): Promise<{ api: Api; server
     "endpoint-reconciler-type": "none",
     "cert-dir": at("certs"),
     "token-auth-file": at("tokens.csv"),
+    "feature-gates": "PodTopologyLabelsAdmission=true",
     "authorization-mode": "RBAC",
     "service-cluster-ip-range": "10.78.0.0/24",
     "service-account-issuer": "https://kubernetes.default.svc",

@@ -18,6 +18,9 @@ import { RunningPod } from "./running-pod.ts";
 const syncIntervalMs = 300;
 const machines = 8;
 
+/** The zones get the machines in turn. */
+export const zoneOf = (machine: string): string => `eu-${"abc"[Number(machine.split("-")[1]) % 3]}`;
+
 export class Kubernetes {
   readonly api: Api;
   /** Holds the logs of the servers and pods, and the volumes. */
@@ -35,7 +38,10 @@ export class Kubernetes {
     for (let number = 1; number <= machines; number++) {
       const name = `machine-${number}`;
       await api.call("POST", "api/v1/nodes", {
-        metadata: { name, labels: { "kubernetes.io/hostname": name } },
+        metadata: {
+          name,
+          labels: { "kubernetes.io/hostname": name, "topology.kubernetes.io/zone": zoneOf(name) },
+        },
         status: {
           capacity: { cpu: "8", memory: "32Gi", pods: "110" },
           conditions: [{ type: "Ready", status: "True" }],

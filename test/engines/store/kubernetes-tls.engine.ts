@@ -1,10 +1,11 @@
 /** The variant of docs/containers.md with TLS: who gets in, renewals, and the lab. */
 import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
+import { appendFileSync } from "node:fs";
 import { connect } from "node:tls";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { eventually } from "../../eventually.ts";
-import { Kubernetes } from "../kubernetes/kubernetes.ts";
+import { Kubernetes, zoneOf } from "../kubernetes/kubernetes.ts";
 import { run } from "../programs.ts";
 import { ask, type Credentials, serviceName } from "./caller.ts";
 import { missingOf } from "./clients.ts";
@@ -81,6 +82,23 @@ it("all nodes stop and start again with their data", async () => {
   await store.servesFrom(3);
   expect(await missingOf(store, [key])).toEqual([]);
   expect(await store.serving()).toEqual(three);
+});
+
+it("a running cluster adopts the zones of its machines, and keeps its data", async () => {
+  const keys = ["eventual:zoned", "strong:zoned"];
+  for (const key of keys) {
+    const path = `/api/v1/data/${key}?consistency=${key.split(":")[0]}`;
+    await ask(store.endpoints()[0]!, store.credentials, path, key);
+  }
+  const [line] = store.reader.blocksOf("Use zones");
+  const patch = { target: { kind: "StatefulSet", name: "lightcone" }, patch: line!.text };
+  appendFileSync(store.reader.path("kustomization.yaml"), `patches: ${JSON.stringify([patch])}\n`);
+  await store.reader.follow("Stop all nodes");
+  await store.servesFrom(3);
+  const status = await store.reader.run("./lc cluster status --wait 2m --json");
+  const machineOf = (pod: string) => kubernetes.pod(pod).pod.spec.nodeName!;
+  expect(JSON.parse(status).zones).toEqual({ ...Object.groupBy(three, (pod) => zoneOf(machineOf(pod))) });
+  expect(await missingOf(store, keys)).toEqual([]);
 });
 
 it("the pods log JSON, and no secret", async () => {
