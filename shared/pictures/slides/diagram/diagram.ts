@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../ids.ts";
 import { type Picture, pictureOf } from "../../story/picture/picture.ts";
 import { type Lane, laneOf, slideRowsOf } from "../../story/picture/rows.ts";
-import { type Frame, plotOf, type SlideFrame } from "../../story/picture/sheet.ts";
+import { type Frame, plotOf, type Crowding } from "../../story/picture/sheet.ts";
 import { descriptionOf } from "../../story/summary.ts";
 import type { Story } from "../../story/types.ts";
 import { lastVersions } from "../../story/versions.ts";
@@ -19,8 +19,13 @@ import { tell } from "./story.ts";
 
 /** Font sizes in pixels. A diagram takes the largest in which all its words have room. */
 const ems = [28, 25, 22] as const;
-/** If a label finds no room in the smallest type, the slide counts as crowded. These lengths are tried in turn. */
-const crowdedLettersMax = [Infinity, 27, 18] as const;
+/** If a label finds no room in the smallest type, the slide counts as crowded. These remedies are tried in turn. */
+const crowdings: readonly Crowding[] = [
+  { lettersMax: Infinity },
+  { lettersMax: 27 },
+  { lettersMax: 18 },
+  { lettersMax: 18, cutsInside: true },
+];
 /** In multiples of the font size: the room before the first mark and behind the last one, and the largest unit of the axis. */
 const room = { before: 3, beforeWithCards: 2.4, behind: 3.2, unit: 6 };
 
@@ -112,9 +117,9 @@ export class Diagram implements Figure {
     }
     const smallest = unplacedIn(best) === 0 ? best : this.#drawIn(canvas, selected, sizeMin, sizeMin);
     if (unplacedIn(smallest) < unplacedIn(best)) best = smallest;
-    for (const lettersMax of crowdedLettersMax) {
+    for (const crowding of crowdings) {
       if (best.missing.length === 0) break;
-      const drawn = this.#drawIn(canvas, selected, sizeMin, sizeMin, { lettersMax });
+      const drawn = this.#drawIn(canvas, selected, sizeMin, sizeMin, crowding);
       if (drawn.missing.length < best.missing.length) best = drawn;
     }
     return best;
@@ -125,7 +130,7 @@ export class Diagram implements Figure {
     selected: number | null,
     em: number,
     least: number,
-    crowded?: SlideFrame["crowded"],
+    crowded?: Crowding,
   ): DrawnDiagram {
     const { isCompact = false, accented = [] } = this.#script;
     const clients = this.#clients;

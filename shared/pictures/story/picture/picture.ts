@@ -25,7 +25,7 @@ import { isAnchoredIn, type Label, type PlacedLabel, placeLabels } from "./label
 import type { Row } from "./rows.ts";
 import { around, type Box, overlaps, type Point, type Shape, verticalLine } from "../../drawing/shapes.ts";
 import { type Focus, type Frame, Sheet } from "./sheet.ts";
-import { cutSooner } from "./shorter-labels.ts";
+import { cutInside, cutSooner } from "./shorter-labels.ts";
 import { ellipsise } from "../../../text/abbreviate.ts";
 
 export interface Picture {
@@ -113,8 +113,9 @@ function drawn(sheet: Sheet): Picture {
   };
   const names = (frame.paper?.drawEdges ?? (frame.slide === undefined ? namesOf : slideNamesOf))(sheet);
   const crowded = frame.slide?.crowded;
+  const wanted = crowded?.cutsInside ? cutInside(sheet.labels) : sheet.labels;
   const labels = placeLabels(
-    crowded === undefined ? sheet.labels : cutSooner(sheet.labels, crowded.lettersMax),
+    crowded === undefined ? wanted : cutSooner(wanted, crowded.lettersMax),
     {
       bounds,
       taken,

@@ -56,11 +56,17 @@ interface SlideFocus {
   readonly hidesVerdict: boolean;
 }
 
+export interface Crowding {
+  readonly lettersMax: number;
+  /** The last resort: keys and values that are abbreviated in their middle get shorter too. */
+  readonly cutsInside?: true;
+}
+
 export interface SlideFrame {
   readonly clients: readonly string[];
   readonly sizeMin: number;
   /** On a crowded slide, stressed labels have no larger type, and those that are cut end after so many letters. */
-  readonly crowded?: { readonly lettersMax: number } | undefined;
+  readonly crowded?: Crowding | undefined;
   /** True when the picture may have only half a slide. Its margins and bars are lower. */
   readonly isCompact?: boolean;
 }

@@ -19,6 +19,26 @@ export function cutSooner<Label extends { readonly lines: readonly TextRun[] }>(
   return labels.map((label) => ({ ...label, lines: label.lines.map(cut) }));
 }
 
+/** The part of a word before an ellipsis that further letters follow. */
+const stem = /[^\s…]+(?=…[^\s…])/gu;
+const stemLettersMax = 4;
+
+/** Shortens the stems, and keeps the letters after them. Two stems that would look the same stay as they are. */
+export function cutInside<Label extends { readonly lines: readonly TextRun[] }>(
+  labels: readonly Label[],
+): Label[] {
+  const formOf = (whole: string): string => Array.from(whole).slice(0, stemLettersMax).join("");
+  const stems = new Set(labels.flatMap(({ lines }) => lines.flatMap(({ text }) => text.match(stem) ?? [])));
+  const byForm = Map.groupBy(stems, formOf);
+  const cut = (line: TextRun): TextRun => ({
+    ...line,
+    text: line.text.replaceAll(stem, (whole) =>
+      byForm.get(formOf(whole))!.length === 1 ? formOf(whole) : whole,
+    ),
+  });
+  return labels.map((label) => ({ ...label, lines: label.lines.map(cut) }));
+}
+
 /** Breaks the longest line at the space nearest to its middle. */
 export function withLongestBroken(lines: readonly TextRun[]): readonly TextRun[] {
   const longest = lines.toSorted((a, b) => b.text.length - a.text.length)[0]!;

@@ -1,5 +1,9 @@
 import { expect, it } from "vitest";
-import { cutSooner, withLongestBroken } from "../../../../shared/pictures/story/picture/shorter-labels.ts";
+import {
+  cutInside,
+  cutSooner,
+  withLongestBroken,
+} from "../../../../shared/pictures/story/picture/shorter-labels.ts";
 
 const linesOf = (...texts: string[]) =>
   texts.map((text) => ({ text, fill: "text", font: { size: 20, weight: 500 } }));
@@ -24,4 +28,15 @@ it("breaks only the longest line, near its middle", () => {
   const broken = withLongestBroken(linesOf("ok", "write customers/europe…1 = green tea and milk"));
   expect(broken.map(({ text }) => text)).toEqual(["ok", "write customers/europe…1", "= green tea and milk"]);
   expect(withLongestBroken(linesOf("customers/europe…1"))).toEqual(linesOf("customers/europe…1"));
+});
+
+it("shortens the stem of an abbreviated key, unless another key would look the same", () => {
+  const inside = (...texts: string[]) =>
+    cutInside([{ lines: linesOf(...texts) }])[0]!.lines.map(({ text }) => text);
+  expect(inside("write customers/europe…1 = The meeting…224…", "read customers/europe…2")).toEqual([
+    "write cust…1 = The meet…224…",
+    "read cust…2",
+  ]);
+  const similar = ["write customers/europe…1 = a", "read customers/asia…1"];
+  expect(inside(...similar)).toEqual(similar);
 });
