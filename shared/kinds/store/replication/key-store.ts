@@ -277,7 +277,7 @@ export class KeyStore {
       const had = fx.lab && { had: before.versions.map(({ dot }) => formatDot(dot)) };
       fx.local("overtaken", { ...about, op: "put", key }, { dots: dotsOf(), ...why, ...had });
     }
-    if (gained.length > 0 && state.versions.length > 1 && keepsSiblings(strategy)) {
+    if (gained.length > 0 && state.versions.length > 1 && keepsSiblings(strategy) && !isPurged) {
       fx.rare.reached("a conflict stored");
       fx.local("conflict", { ...withOp(about, gained[0]!.value), key }, () => ({ dots: dotsOf() }));
     }
