@@ -52,6 +52,18 @@ function hasSeen(state: KeyState | undefined, dot: string): boolean {
   );
 }
 
+/** The writes that a node had stored when it last purged a key. Its tables no longer show that it has seen them. */
+function purgedDots(eventLog: EventLog, node: NodeId, key: Key, start: RecordedEvent): Set<string> {
+  const earlier = eventLog.lane(node).filter(({ id }) => id < start.id);
+  const purge = earlier.findLastIndex((event) =>
+    event.name === "reaped"
+      ? (event.detail!["keys"] as string[]).includes(key)
+      : event.key === key && event.detail?.["purged"] === true,
+  );
+  const stores = earlier.slice(0, purge + 1).filter((event) => event.name === "stored" && event.key === key);
+  return new Set(stores.flatMap(({ detail }) => detail!["dots"] as string[]));
+}
+
 /** `before`: the reading after the step before. */
 export function* recoveryFalsehoods(
   eventLog: EventLog,
@@ -108,8 +120,10 @@ function* ofStart(eventLog: EventLog, restart: Restart, before: Reading, now: Re
         [...before.machines.values()].some(
           (each) => hasSeen(each.keys.get(key), dot) && !dotsIn(each.keys.get(key)).includes(dot),
         );
+      const forgotten = purgedDots(eventLog, node, key, start);
       const lacked = dotsIn(state).filter(
-        (dot) => kept.includes(dot) && !isReplaced(dot) && !hasSeen(own.keys.get(key), dot),
+        (dot) =>
+          kept.includes(dot) && !isReplaced(dot) && !hasSeen(own.keys.get(key), dot) && !forgotten.has(dot),
       );
       if (lacked.length > 0 && !isBeaten && isOwner(key) && !missed.some((each) => each.key === key))
         yield `had missed ${lacked.join()} of ${key}`;
@@ -187,7 +201,17 @@ function* ofOutage(
       !detection.suspicions.some((each) => each.node === peer)
     )
       yield `is suspected by ${peer}`;
-    if (believed === "alive" && death !== undefined) yield `is alive for ${peer}`;
+    // A refutation that the node sent before its end may arrive after the declaration.
+    const isRevoked = eventLog
+      .lane(peer)
+      .some(
+        ({ id, name, detail }) =>
+          id > (death?.id ?? Infinity) &&
+          name === "member" &&
+          detail!["about"] === node &&
+          detail!["previous"] === "dead",
+      );
+    if (believed === "alive" && death !== undefined && !isRevoked) yield `is alive for ${peer}`;
   }
 }
 

@@ -26,6 +26,13 @@ it("a node stays off the ring when another one gives up evicting it", async () =
   expect((await playSimulated(712, /^hand\.|^node\.clock|^capacity\./)).findings).toEqual([]);
 });
 
+it.each([
+  ["a restarted node gets hints for keys that it does not own on the newest ring", 192],
+  ["concurrent deletes are purged at once", 782],
+])("the views are true when %s", async (_, seed) => {
+  expect((await playSimulated(seed)).findings).toEqual([]);
+});
+
 it("a recording without its handovers is found false", async () => {
   const { lab } = await playSimulated(4, /^hand\.|^node\.clock|^capacity\./);
   const eventLog = EventLog.of(lab.recorded().filter(({ name }) => name !== "handover"));

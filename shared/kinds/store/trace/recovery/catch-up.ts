@@ -71,9 +71,13 @@ export function catchUpOf(eventLog: EventLog, { node, start, recovered, until }:
   // A stop does not make up for what it lacked.
   const isOwner = ringNodes(atEnd).includes(node) && atEnd.nodes.get(node)?.status !== "stopped";
   const ownsAtEnd = isOwner ? ownershipIn(atEnd) : owns;
+  // Its peers may not have heard of the newest ring. Then they also keep hints for keys that it no longer owns.
+  const hinted = new Set(
+    own.filter((each) => detailOf(each, "stored").reason === "hinted handoff").map(({ key }) => key),
+  );
   const missed: MissedKey[] = [];
   for (const key of ledger.keys) {
-    if (!owns(node, key)) continue;
+    if (!owns(node, key) && !hinted.has(key)) continue;
     const held = ledger.heldAt(key, node, since.at);
     if (held === null) {
       isComplete = false;
