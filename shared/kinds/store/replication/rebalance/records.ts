@@ -133,7 +133,9 @@ const joinDisks = (known: readonly string[] = [], received: readonly string[] = 
 function replaces(one: TopologyRecord, other: TopologyRecord): boolean {
   if (one.version !== other.version) return one.version > other.version;
   if (one.phase !== other.phase) return phases.indexOf(one.phase) > phases.indexOf(other.phase);
-  return one.by > other.by;
+  if (one.by !== other.by) return one.by > other.by;
+  // A node that lost its disk may announce the same version again, in another zone.
+  return (one.zone ?? "") > (other.zone ?? "");
 }
 
 export class Records {
@@ -187,8 +189,9 @@ export class Records {
   learn(record: TopologyRecord): boolean {
     const known = this.#records.get(record.node);
     // Most records that arrive are known already, so they are sorted out before the slower check.
-    if (known?.version === record.version && known?.phase === record.phase && known?.by === record.by)
-      return false;
+    const isTie =
+      known?.version === record.version && known?.phase === record.phase && known?.by === record.by;
+    if (isTie && known?.zone === record.zone) return false;
     if (!isValid(record) || (known && !replaces(record, known))) return false;
     const { node, address, phase, version, by, holds, zone } = record;
     const disks = joinDisks(known?.disks, record.disks);

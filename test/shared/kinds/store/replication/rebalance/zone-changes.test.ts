@@ -1,6 +1,7 @@
 /** Starts with another zone. The scenarios in test/promises/scenarios/zones cover the adoption itself. */
 import { expect, it } from "vitest";
 import { asKey, asNodeId } from "../../../../../../shared/ids.ts";
+import { Records } from "../../../../../../shared/kinds/store/replication/rebalance/records.ts";
 import { Cluster } from "../../replica/cluster.ts";
 
 const layout = { "node-1": "a", "node-2": "b", "node-3": "c", "node-4": "a" };
@@ -137,4 +138,14 @@ it("a node that was joining or resyncing announces its zone", () => {
   cluster.zones = { ...layout, "node-5": "b" };
   for (const node of cluster.machines.keys()) cluster.start(node);
   expectPlaced(cluster);
+});
+
+it("agrees on one zone for a node that two sides of a partition admitted in different zones", () => {
+  const node = asNodeId("node-1");
+  const admitted = ["a", "b"].map(
+    (zone) => ({ node, address: "node-1:7000", phase: "serving", version: 3, by: node, zone }) as const,
+  );
+  const [one, other] = [admitted, admitted.toReversed()].map((records) => new Records(records));
+  expect(one!.all).toEqual(other!.all);
+  expect(admitted.filter((record) => one!.winsTie([record]))).toHaveLength(1);
 });
