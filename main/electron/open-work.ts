@@ -8,11 +8,13 @@ const transferLabels: Partial<Record<CommandName, string>> = {
   "transfer.write": "An import is running. The file itself stays as it is.",
 };
 
-function describeStudioWork({ studio: { hunt, speed, run } }: LabState): string[] {
+function describeStudioWork({ studio: { hunt, speed, run, experiment } }: LabState): string[] {
   return [
     hunt?.status === "running" &&
       "A hunt is running. The failures that it has found so far are kept in the data directory, under hunts.",
     speed?.status === "running" && "A measurement is running. Its results will be lost.",
+    [experiment, experiment?.real].some((job) => job?.status === "running") &&
+      "An experiment is running. Its results will be lost.",
     run?.status === "running" && "A scenario is running. It will have no verdict.",
   ].filter((label) => label !== false);
 }
