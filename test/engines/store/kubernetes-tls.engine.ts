@@ -84,6 +84,8 @@ it("all nodes stop and start again with their data", async () => {
   expect(await store.serving()).toEqual(three);
 });
 
+const machineOf = (pod: string) => kubernetes.pod(pod).pod.spec.nodeName!;
+
 it("a running cluster adopts the zones of its machines, and keeps its data", async () => {
   const keys = ["eventual:zoned", "strong:zoned"];
   for (const key of keys) {
@@ -96,7 +98,6 @@ it("a running cluster adopts the zones of its machines, and keeps its data", asy
   await store.reader.follow("Stop all nodes");
   await store.servesFrom(3);
   const status = await store.reader.run("./lc cluster status --wait 2m --json");
-  const machineOf = (pod: string) => kubernetes.pod(pod).pod.spec.nodeName!;
   expect(JSON.parse(status).zones).toEqual({ ...Object.groupBy(three, (pod) => zoneOf(machineOf(pod))) });
   expect(await missingOf(store, keys)).toEqual([]);
 });

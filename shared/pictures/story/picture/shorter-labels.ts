@@ -23,11 +23,12 @@ export function cutSooner<Label extends { readonly lines: readonly TextRun[] }>(
 const stem = /[^\s…]+(?=…[^\s…])/gu;
 const stemLettersMax = 4;
 
+const formOf = (whole: string): string => Array.from(whole).slice(0, stemLettersMax).join("");
+
 /** Shortens the stems, and keeps the letters after them. Two stems that would look the same stay as they are. */
 export function cutInside<Label extends { readonly lines: readonly TextRun[] }>(
   labels: readonly Label[],
 ): Label[] {
-  const formOf = (whole: string): string => Array.from(whole).slice(0, stemLettersMax).join("");
   const stems = new Set(labels.flatMap(({ lines }) => lines.flatMap(({ text }) => text.match(stem) ?? [])));
   const byForm = Map.groupBy(stems, formOf);
   const cut = (line: TextRun): TextRun => ({

@@ -30,9 +30,10 @@ it("breaks only the longest line, near its middle", () => {
   expect(withLongestBroken(linesOf("customers/europe…1"))).toEqual(linesOf("customers/europe…1"));
 });
 
+const inside = (...texts: string[]) =>
+  cutInside([{ lines: linesOf(...texts) }])[0]!.lines.map(({ text }) => text);
+
 it("shortens the stem of an abbreviated key, unless another key would look the same", () => {
-  const inside = (...texts: string[]) =>
-    cutInside([{ lines: linesOf(...texts) }])[0]!.lines.map(({ text }) => text);
   expect(inside("write customers/europe…1 = The meeting…224…", "read customers/europe…2")).toEqual([
     "write cust…1 = The meet…224…",
     "read cust…2",
