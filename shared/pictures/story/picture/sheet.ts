@@ -62,7 +62,7 @@ export interface Crowding {
   readonly cutsInside?: true;
 }
 
-export interface SlideFrame {
+interface SlideFrame {
   readonly clients: readonly string[];
   readonly sizeMin: number;
   /** On a crowded slide, stressed labels have no larger type, and those that are cut end after so many letters. */
