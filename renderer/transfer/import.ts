@@ -68,12 +68,19 @@ export function showImported(sessions: readonly SessionInfo[]): void {
     });
 }
 
+/** The inputs are not in the document, so without a reference they could be garbage collected before their event. */
+const openInputs = new Set<HTMLInputElement>();
+
 /** Resolves to an empty list when the person cancels. */
 export function pickFiles(accept = ""): Promise<File[]> {
   const input = Object.assign(document.createElement("input"), { type: "file", multiple: true, accept });
+  openInputs.add(input);
   return new Promise((resolve) => {
     for (const name of ["change", "cancel"])
-      input.addEventListener(name, () => resolve([...(input.files ?? [])]));
+      input.addEventListener(name, () => {
+        openInputs.delete(input);
+        resolve([...(input.files ?? [])]);
+      });
     input.click();
   });
 }
