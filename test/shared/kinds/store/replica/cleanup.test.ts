@@ -142,18 +142,26 @@ it("keeps the keys of an owner that knows a member in another zone", () => {
     for (const node of cluster.up) cluster.kill(node);
     cluster.wipe("node-5");
   }
+  // The halves meet, but the record of node-5 has not travelled yet.
+  const faithful = cluster.rewrite;
+  cluster.rewrite = (body) =>
+    "records" in body && Array.isArray(body.records)
+      ? { ...body, records: body.records.filter(({ node }) => node !== "node-5") }
+      : body;
+  const zonesOfFifth = () => cluster.up.map((node) => cluster.replica(node).ring.zones?.[asNodeId("node-5")]);
   for (const node of Object.values(halves).flat()) cluster.start(node);
   cluster.settle(4);
   cluster.run(3_000);
-  expect(cluster.up.map((node) => cluster.replica(node).ring.zones?.[asNodeId("node-5")])).toEqual([
-    "a",
-    "a",
-    "b",
-    "b",
-  ]);
+  expect(zonesOfFifth()).toEqual(["a", "a", "b", "b"]);
   expect(new Set(cluster.up.map((node) => cluster.replica(node).topology.epoch)).size).toBe(1);
 
   const { dropped, obstacles } = cleanUp(cluster, "node-1");
   expect(dropped).toBe(0);
   expect([...obstacles.values()]).toContain("other_ring");
+
+  cluster.rewrite = faithful;
+  cluster.kill("node-3");
+  cluster.start("node-3");
+  cluster.run(3_000);
+  expect(zonesOfFifth()).toEqual(["b", "b", "b", "b"]);
 });
