@@ -79,7 +79,7 @@ export const idleFaults: Case[] = application("tally", undefined, [
   [
     "retries",
     "unknown",
-    /answers of app-1 to db .* lost no response/,
+    /responses of app-1 to db .* lost no response/,
     { script: script("a swapped loss", ...delay, ...during(loss("db", "app-1"))) },
   ],
   [
