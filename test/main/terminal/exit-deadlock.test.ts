@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 
 const file = join(import.meta.dirname, "../../../main/terminal/exit-deadlock.ts");
 
-/** Many functions become warm just before the exit, in a heap that V8 is reluctant to grow. */
+/** Many functions become warm just before the exit, in a heap that the engine is reluctant to grow. */
 const program = (arrays: number) => `
   require(${JSON.stringify(file)}).preventExitDeadlock();
   const functions = [];

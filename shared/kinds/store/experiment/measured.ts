@@ -15,7 +15,7 @@ export function measuredIn(pages: Iterable<readonly RecordedEvent[]>): MeasuredR
   }
   if (fold === undefined) return undefined;
   const { conditions, sums } = fold.chart();
-  const firstMs = Math.min(...sums.marks.map(({ at }) => at)) - sums.origin;
+  const firstMs = sums.marks.reduce((first, { at }) => Math.min(first, at), Infinity) - sums.origin;
   // A lab starts in slow motion, which does not matter if it was over before the first request.
   const differences = withoutHeadline(conditions).filter(
     ({ kind, periods }) =>
