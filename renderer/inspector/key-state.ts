@@ -10,6 +10,7 @@ import {
   contentText,
   describeLogged,
   type KeyCopies,
+  loggedText,
 } from "../../shared/trace/keys/versions.ts";
 import { abbreviateAll } from "../../shared/text/abbreviate.ts";
 import { numbersAt, type ShownKey } from "../base/shown-key.ts";
@@ -81,10 +82,14 @@ function namerOf(all: KeyCopies): (write: Content | undefined) => string {
 }
 
 function strongSentence(all: KeyCopies): string {
-  const [newest] = all.newest;
-  const state =
-    newest === undefined ? "None is committed yet" : `The newest is ${namerOf(all)(contentOf(all, newest))}`;
-  return `A strong key: Raft orders its writes. ${state}.`;
+  const lead = "A strong key: Raft orders its writes.";
+  const newest = all.newest[0] === undefined ? null : namerOf(all)(contentOf(all, all.newest[0]));
+  if (all.inDoubt === undefined)
+    return `${lead} ${newest === null ? "None is committed yet" : `The newest is ${newest}`}.`;
+  const { op } = all.inDoubt;
+  const text = loggedText(all.inDoubt, (value) => contentText({ op: "put", value }));
+  const applied = newest === null ? "" : ` The newest applied is ${newest}.`;
+  return `${lead}${applied} ${op === "put" ? `“${text}”` : `A ${text}`} is in a log, and no node knows yet whether it is committed.`;
 }
 
 function sentenceOf(eventLog: EventLog, all: KeyCopies, owners: readonly NodeId[]): string {

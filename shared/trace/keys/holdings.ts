@@ -12,6 +12,8 @@ import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { none } from "../../lists.ts";
 import { memoise, oncePer } from "../../memoise.ts";
 import { type DetailOf, detailOf, fieldOf, isLab, typed } from "../../events/typed.ts";
+import { listOf } from "../event-list.ts";
+import type { EventLog } from "../event-log.ts";
 import { isUnexpectedExit } from "../faults/processes.ts";
 
 export interface CopyReport {
@@ -165,3 +167,13 @@ export const reportedGroups = memoise((event: RecordedEvent) =>
     values: new Map(values.map(([key = "", value = ""]) => [key as Key, value])),
   })),
 );
+
+/** The writes of strong keys that the node reports in a Raft log, and has not applied. */
+export const unappliedIn = (event: RecordedEvent) => detailOf(event, "raft-log").unapplied ?? [];
+
+const logListingsIn = memoise((eventLog: EventLog) =>
+  listOf(eventLog, (event) => unappliedIn(event).length > 0),
+);
+
+/** The events that report such writes. */
+export const logListings = (eventLog: EventLog): readonly RecordedEvent[] => logListingsIn(eventLog)();

@@ -40,6 +40,8 @@ export interface LoggedWrite {
   readonly dot?: string;
   /** Its term and index, as ../decisions/numbers.ts shows them. */
   readonly numbers?: string;
+  /** Present when the recording knows it only from a node's disk, and not from its request. */
+  readonly isFound?: true;
 }
 
 export const inItsLog = "in its log";
@@ -99,6 +101,8 @@ export interface KeyCopies {
   readonly losses: readonly Loss[];
   /** All nodes of which the recording does not show what they hold, owners or not. */
   readonly unknownAt?: readonly NodeId[];
+  /** Of a strong key: the newest write that may have been committed before the recording began, and is not applied. */
+  readonly inDoubt?: LoggedWrite;
   /** Present while messages are delivered by hand. */
   readonly isByHand?: true;
 }

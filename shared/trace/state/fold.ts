@@ -8,7 +8,7 @@ import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import type { DataOperation } from "../../node/types.ts";
 import { type Cluster, clusterOf } from "../cluster.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { reportedGroups } from "../keys/holdings.ts";
+import { reportedGroups, unappliedIn } from "../keys/holdings.ts";
 import type { MemberStatus } from "../../events/names.ts";
 import { foldNetwork, type ModelPartition, type NetworkState } from "../faults/network.ts";
 import { isPresent } from "./present.ts";
@@ -60,7 +60,8 @@ export function foldCommon(state: CommonState, event: RecordedEvent): void {
   }
   if (event.node === labLane) foldLab(state, event);
   else if (op === "put" || op === "get" || op === "delete") foldData(state, event, op);
-  else if (isPresent(event) || event.name === "recovered") foldListing(state, event);
+  else if (isPresent(event) || event.name === "recovered" || event.name === "raft-log")
+    foldListing(state, event);
   else if (op === "membership" && event.name === "member") foldMember(state, event);
 }
 
@@ -126,6 +127,7 @@ function foldListing({ beliefs, keys }: CommonState, event: RecordedEvent): void
   for (const [key, ...dots] of detailOf(event, "recovered", "present").held ?? [])
     if (key !== undefined) found(key as Key, dots.length);
   for (const { values } of reportedGroups(event)) for (const key of values.keys()) found(key, 0);
+  for (const { key } of unappliedIn(event)) if (key !== undefined) found(key as Key, 0);
 }
 
 function foldMember(state: CommonState, event: RecordedEvent): void {

@@ -6,7 +6,7 @@ import type { Detail, EventOperation } from "../../../events/event.ts";
 import { isCounted } from "../replication/rebalance/records.ts";
 import type { Hint } from "../replication/types.ts";
 import { nodeOfMember, originOf } from "../strong/charter.ts";
-import { tracedEntry, tracedLog, tracedRole } from "../strong/describe.ts";
+import { tracedEntry, tracedLog, tracedRole, tracedUnapplied } from "../strong/describe.ts";
 import type { Group } from "../strong/group.ts";
 import { heldDetail, hintsMax } from "./recovered-event.ts";
 import type { Replica } from "./replica.ts";
@@ -74,7 +74,7 @@ function groupFacts({ number: group, raft, violation }: Group, charter: string, 
   const matches = Array.from(leading?.followers ?? [], ([other, { match }]) => [nodeOfMember(other), match]);
   const said = (name: string, detail: Detail) => fact("consensus", name, { group, ...detail });
   return [
-    said("raft-log", { charter, member, reason: "present", ...tracedLog(log) }),
+    said("raft-log", { charter, member, reason: "present", ...tracedLog(log), ...tracedUnapplied(log) }),
     ...(entries.length === 0 ? [] : [said("raft-append", { index: after + 1, entries, requests: [] })]),
     said("raft-role", { ...tracedRole(raft, at), matches }),
     ...(violation === null ? [] : [said("raft-violation", { invariant: "an invariant", why: violation })]),

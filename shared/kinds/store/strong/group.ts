@@ -318,7 +318,7 @@ export class Group {
       member,
       reason,
       ...tracedLog(this.raft.log),
-      ...tracedUnapplied(this.raft),
+      ...(reason === "start" && tracedUnapplied(this.raft.log)),
     }));
   }
 

@@ -1,12 +1,8 @@
 /** What only real nodes can do to their data: a resume, a restore, an old disk, and a power cut without flushes. */
 import { expect, it, onTestFinished } from "vitest";
-import { shownKey } from "../../../../renderer/base/shown-key.ts";
-import { keyState } from "../../../../renderer/inspector/key-state.ts";
 import { drawFrom } from "../../../../shared/draw.ts";
-import { asKey } from "../../../../shared/ids.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
-import { subjectOfKey } from "../../../../shared/trace/clients/latest-request.ts";
-import { modelAt } from "../../../../shared/trace/state/model.ts";
+import { keySentence } from "../../../shared/improvised/replicas/compare.ts";
 import { eventually, RunningLab } from "../running-lab.ts";
 import { lastingFalsehoods, takeRealStep } from "./real-session.ts";
 
@@ -32,16 +28,18 @@ it("a resumed session begins with the values, tombstones and strong keys that su
   expect(await takeRealStep(lab, drawFrom(1), "cluster.resume")).toBeNull();
   expect(await lastingFalsehoods(lab)).toEqual([]);
   const eventLog = EventLog.of(await lab.recorded());
-  const said = (name: string, at: number | null = null) => {
-    const named = { ...subjectOfKey(eventLog, asKey(name)), key: asKey(name) };
-    return keyState(eventLog, shownKey(eventLog, modelAt(eventLog, at), at, named)).sentence;
-  };
-  expect(said("cart")).toBe("Its newest version is “eggs”. node-3 does not have it.");
-  expect(said("seat")).toBe("Its replicas agree on a deletion.");
-  expect(said("lock")).toBe("A strong key: Raft orders its writes. The newest is “bob”.");
-  expect(said("cart", eventLog.first)).toBe(
+  expect(keySentence(eventLog, "cart")).toBe("Its newest version is “eggs”. node-3 does not have it.");
+  expect(keySentence(eventLog, "seat")).toBe("Its replicas agree on a deletion.");
+  expect(keySentence(eventLog, "cart", eventLog.first)).toBe(
     "The recording does not show what node-1, node-2 and node-3 hold.",
   );
+  // A node saves what it has applied a little later. So the write may be only in the logs until a leader is elected.
+  const applied = "A strong key: Raft orders its writes. The newest is “bob”.";
+  expect(keySentence(eventLog, "lock")).toBeOneOf([
+    applied,
+    "A strong key: Raft orders its writes. “bob” is in a log, and no node knows yet whether it is committed.",
+  ]);
+  await eventually(async () => expect(keySentence(EventLog.of(await lab.recorded()), "lock")).toBe(applied));
 });
 
 it("a node with a damaged log keeps its strong keys, and a wiped one has none", async () => {

@@ -4,11 +4,12 @@ import { chipsOf } from "../../../../renderer/cluster/value-chips.ts";
 import { kindOfKey } from "../../../../shared/trace/keys/kind.ts";
 import { keyState } from "../../../../renderer/inspector/key-state.ts";
 import { formatDot, type KeyState } from "../../../../shared/clock/dotted.ts";
-import type { Key } from "../../../../shared/ids.ts";
+import { asKey, type Key, type TimeMs } from "../../../../shared/ids.ts";
 import { strongValues } from "../../../../shared/kinds/store/story/raft.ts";
 import { dotsOf, ledgerOf } from "../../../../shared/kinds/store/trace/replicas/ledger.ts";
 import { ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
 import { storedValues } from "../../../../shared/pictures/story/values.ts";
+import { subjectOfKey } from "../../../../shared/trace/clients/latest-request.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { modelAt, type SessionModel } from "../../../../shared/trace/state/model.ts";
 import type { NodeTruth } from "./truth.ts";
@@ -31,6 +32,12 @@ function same(what: string, said: readonly string[], truth: readonly string[]): 
   return a === b ? [] : [`${what} is shown as [${a}], but is [${b}]`];
 }
 
+/** What the inspector says of a key that the user has only named. */
+export function keySentence(eventLog: EventLog, name: string, at: TimeMs | null = null): string {
+  const named = { ...subjectOfKey(eventLog, asKey(name)), key: asKey(name) };
+  return keyState(eventLog, shownKey(eventLog, modelAt(eventLog, at), at, named)).sentence;
+}
+
 /** Returns what is wrong, each as "view: details". */
 export function falsehoods(eventLog: EventLog, all: readonly NodeTruth[]): string[] {
   // Before its first event, a node is rightly not known.
@@ -38,7 +45,9 @@ export function falsehoods(eventLog: EventLog, all: readonly NodeTruth[]): strin
   const model = modelAt(eventLog, null);
   const members = [...model.nodes.values()].filter(({ status }) => status !== "removed");
   const moment = { eventLog, model, nodes, isWhole: members.length === nodes.length };
-  const held = new Set(nodes.flatMap(({ keys, strong }) => [...keys.keys(), ...strong.keys()]));
+  const held = new Set(
+    nodes.flatMap(({ keys, strong, logged }) => [...keys.keys(), ...strong.keys(), ...logged]),
+  );
   const hinted = nodes.flatMap(({ hints }) => hints.map(({ key }) => key));
   return [
     ...ofRing(moment),
@@ -116,7 +125,9 @@ function* ofStrongKey({ eventLog, model, nodes }: Moment, key: Key): Generator<s
   const { holdings } = keyState(eventLog, shownKey(eventLog, model, null, { key, isStrong: true }));
   const lanes = strongValues(eventLog, key, null, null).changes;
   // A node does not flush what it has applied, because its log has it. So the tables of a dead one may be behind.
-  for (const { node, strong } of nodes.filter((each) => model.nodes.get(each.node)?.status === "running")) {
+  for (const { node, strong, logged } of nodes.filter(
+    (each) => model.nodes.get(each.node)?.status === "running",
+  )) {
     const truth = strong.has(key) ? [strong.get(key)!] : [];
     yield* same(
       `strong copies: ${key} at ${node}`,
@@ -124,6 +135,7 @@ function* ofStrongKey({ eventLog, model, nodes }: Moment, key: Key): Generator<s
       truth,
     );
     yield* same(`strong timeline: ${key} at ${node}`, living(lanes.get(node)?.at(-1)?.values), truth);
-    if (strong.has(key) && kindOfKey(eventLog, key) !== "strong") yield `form: ${key} is not known as strong`;
+    if ((strong.has(key) || logged.includes(key)) && kindOfKey(eventLog, key) !== "strong")
+      yield `form: ${key} is not known as strong`;
   }
 }

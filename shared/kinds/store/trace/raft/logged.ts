@@ -3,20 +3,15 @@ import type { Key, RequestId, TimeMs } from "../../../../ids.ts";
 import { text } from "../../../../events/detail.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { detailOf, fieldOf } from "../../../../events/typed.ts";
-import { memoise } from "../../../../memoise.ts";
 import { requestOf } from "../../../../trace/clients/requests.ts";
-import { listOf } from "../../../../trace/event-list.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
+import { logListings, unappliedIn } from "../../../../trace/keys/holdings.ts";
 import type { LoggedWrite } from "../../../../trace/keys/versions.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import { entryNumbers, type RaftMember, termAt } from "./state.ts";
 
 /** By index and term, which name one entry in all logs of a group. */
 export type KeyEntries = ReadonlyMap<string, LoggedWrite>;
-
-const listingsIn = memoise((eventLog: EventLog) =>
-  listOf(eventLog, (event) => detailOf(event, "raft-log").unapplied !== undefined),
-);
 
 function writeOf(event: RecordedEvent): Pick<LoggedWrite, "op" | "value"> | null {
   const { name, op } = event;
@@ -53,12 +48,12 @@ export function entriesOfKey(eventLog: EventLog, key: Key, at: TimeMs | null): K
     }
   }
   // After a resume, the session lacks the requests.
-  for (const event of listingsIn(eventLog)().filter(isPast))
-    for (const { index = 0, term, key: own, value = null } of detailOf(event, "raft-log").unapplied ?? []) {
+  for (const event of logListings(eventLog).filter(isPast))
+    for (const { index = 0, term, key: own, value = null, transaction } of unappliedIn(event)) {
       const name = `${index} ${term}`;
-      const request = `found-${name}` as RequestId;
-      if (own === key && !found.has(name))
-        found.set(name, { op: value === null ? "delete" : "put", value, request, index });
+      if (own !== key || found.has(name)) continue;
+      const op = transaction === true ? "transaction" : value === null ? "delete" : "put";
+      found.set(name, { op, value, request: `found-${name}` as RequestId, index, isFound: true });
     }
   return found;
 }

@@ -154,5 +154,11 @@ export function strongCopies(
     };
   });
   if (versions.length === 0 && copies.every(({ logged }) => logged === undefined)) return null;
-  return { writes: new Map(writes), copies, newest, hints: [], losses: [] };
+  const committed = Math.max(...members.map(({ commit }) => commit));
+  const inDoubt = copies
+    .flatMap(({ logged = [] }) => logged)
+    .filter(({ isFound, index }) => isFound === true && index > committed)
+    .sort((a, b) => a.index - b.index)
+    .at(-1);
+  return { writes: new Map(writes), copies, newest, hints: [], losses: [], ...(inDoubt && { inDoubt }) };
 }
