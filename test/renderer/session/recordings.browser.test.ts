@@ -177,6 +177,21 @@ describe("recordings in the window", () => {
     expect(await page.getByText("Saved recording").count()).toBe(0);
   });
 
+  it("keeps its file input while the chooser is open", async () => {
+    await real.goTo("Recordings");
+    // The handle of a chooser would keep the input alive, so this holds it weakly in place of the chooser.
+    await page.evaluate(() => {
+      HTMLInputElement.prototype.click = function () {
+        Reflect.deleteProperty(HTMLInputElement.prototype, "click");
+        Reflect.set(window, "chosen", new WeakRef(this));
+      };
+    });
+    await button("Import…").click();
+    await page.waitForFunction("window.chosen !== undefined");
+    await page.requestGC();
+    expect(await page.evaluate("window.chosen.deref()?.dispatchEvent(new Event('cancel'))")).toBe(true);
+  });
+
   it("takes no click from what lies under a message", async () => {
     await running.call("session.save", { name: "Below" });
     await real.goTo("Recordings");
