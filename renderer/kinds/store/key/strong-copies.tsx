@@ -62,7 +62,11 @@ export function StrongCopies(props: { readonly model: SessionModel; readonly key
                   </td>
                   <td>
                     {version === versions.at(-1) ? (
-                      "up to date"
+                      logged.length > 0 ? (
+                        "has unapplied writes"
+                      ) : (
+                        "up to date"
+                      )
                     ) : (
                       <span className={styles["behind"]}>behind, at entry {formatIndex(member.commit)}</span>
                     )}
