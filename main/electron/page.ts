@@ -85,7 +85,7 @@ export function showPage(window: BrowserWindow, ways: PageWays): void {
   contents.on("render-process-gone", (_event, { reason, exitCode }) => {
     if (reloading.takeWantedEnd()) return contents.reload();
     if (reason === "clean-exit") return;
-    log(`The page has ended: ${reason}, exit code ${exitCode}.`);
+    log(`The window's renderer process has exited: ${reason}, exit code ${exitCode}.`);
     const now = performance.now();
     crashes = [...crashes.filter((at) => now - at < crashesMs), now];
     const again = `Its page has crashed ${crashesMax} times in a row (${reason === "oom" ? "out of memory" : reason}).`;

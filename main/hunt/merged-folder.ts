@@ -39,7 +39,7 @@ export function findLedgers(folders: readonly string[]): LedgerContents[] {
   });
   if (found.length === 0) {
     throw badInput(
-      `There is no hunt in ${folders.join(", ")}: name a folder that has a ${ledgerName}, or the one with the shards.`,
+      `There is no hunt in ${folders.join(", ")}: name a folder that contains ${ledgerName}, or the parent folder of the shards.`,
     );
   }
   return [...new Map(found.map((ledger) => [resolve(ledger.folder), ledger])).values()];

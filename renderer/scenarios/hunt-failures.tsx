@@ -84,7 +84,7 @@ function Failure({ failure, hunt }: { readonly failure: HuntFailure; readonly hu
       <FailureSummary failure={failure} />
       <span className={styles["small"]}>
         {minimised === null
-          ? "Kept as it ran, on real processes."
+          ? "Recorded on real processes, and not minimised."
           : `Minimised: ${shrunkCount(minimised.nodes, "node")}, ${shrunkCount(minimised.faults, "fault")}, ${shrunkCount(minimised.operations, "operation")}`}
       </span>
     </button>

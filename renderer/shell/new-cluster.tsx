@@ -160,7 +160,7 @@ export function NewCluster() {
     >
       <p>
         {isSite
-          ? "A fresh simulated cluster replaces this one. The newest recordings stay under Recordings, unless they are very long."
+          ? "A fresh simulated cluster replaces this one. Recordings keeps the most recent sessions, except very long ones."
           : lab?.joined !== undefined
             ? "The lab stops watching the joined cluster, and starts one of its own. The joined nodes go on running, and the lab’s faults on them end. The recording is kept."
             : isFirst

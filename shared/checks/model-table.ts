@@ -157,7 +157,7 @@ const others = {
   kafka: other(
     "kafka",
     kafkaFunctions,
-    "Logs by key: no message is lost, duplicated, skipped or out of order.",
+    "One log per key: no message is lost, duplicated, skipped or out of order.",
     checkKafka,
     { takesInitial: false },
   ),

@@ -7,7 +7,7 @@ import { withCommas } from "../text/phrases.ts";
 export const queueMax = 2_000;
 
 export const capacitySchema = z.strictObject({
-  rate: z.number().min(0.1).max(10_000).describe("The client requests that each node admits a second."),
+  rate: z.number().min(0.1).max(10_000).describe("Client requests per second that each node admits."),
   queue: z
     .int()
     .min(0)

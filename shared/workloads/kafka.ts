@@ -13,7 +13,7 @@ const assignShare = 1 / 16;
 const crashShare = 1 / 256;
 
 export const kafka: Workload = {
-  about: "Logs by key: clients send messages, poll them by offset and commit their offsets.",
+  about: "One log per key: clients send messages, poll them by offset and commit their offsets.",
   type,
   functions: ["send", "poll", "assign", "crash"],
   model: "kafka",

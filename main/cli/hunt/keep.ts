@@ -134,7 +134,7 @@ function warningsOf({ run, scenario, paths, rate }: KeptScenario, file: string, 
           `${path} is outside ${project}, so a copy of that folder would still test the original file.`,
       ),
     run.version !== version &&
-      `Lightcone ${run.version} made the run, so see whether this version fails too.`,
+      `The run was recorded with Lightcone ${run.version}. Check that it also fails with this version.`,
     Boolean(scenario.byHand) &&
       'The steps of the scenario name individual messages. If the fixed code sends different messages, the verdict is "unknown". In that case, hunt again.',
   ].filter((text) => text !== false);

@@ -109,7 +109,7 @@ function planRowDamage(dataDir: string, position: number): PlannedDamage {
         if (!isThere(rows))
           throw new LabError(
             "wrong_state",
-            `The node has overwritten the damaged record: nothing was repaired.`,
+            `The damage cannot be undone, because the node has overwritten that record.`,
           );
         rows.put(position, before);
       });

@@ -120,7 +120,7 @@ const listSchema = z.strictObject({
   each: z.string().describe("The text for one node. The placeholders are those of that node."),
   join: z.string().default(",").describe("The separator between two texts."),
   others: z.boolean().default(false).describe("Leaves the node itself out."),
-  of: name.optional().describe("An included system. The list then has a text for each of its nodes."),
+  of: name.optional().describe("The name of an included system, whose nodes are listed instead."),
   self: z.string().optional().describe("Another text for the node itself."),
   ...placed,
 });

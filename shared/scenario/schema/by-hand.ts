@@ -37,7 +37,7 @@ export const handActions = {
   "pass-time": z
     .strictObject({ for: duration })
     .describe(
-      "Lets time pass until a new message waits, a request ends, or this time is over. Needs `hold` before it.",
+      "Runs the timers until a node sends a message or a request ends, for at most this duration. Needs `hold` before it.",
     ),
   release: z
     .literal("all")

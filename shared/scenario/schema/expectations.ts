@@ -50,7 +50,7 @@ export const expectationSchemas = {
       share: share
         .optional()
         .describe(
-          "Instead of a number: at least this share has the outcome or result. Final reads and retries do not count.",
+          "The minimum fraction of requests with this outcome or result, as an alternative to a count. Final reads and retries do not count.",
         ),
       ...numbers,
     })

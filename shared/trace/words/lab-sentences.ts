@@ -104,7 +104,7 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
     case "wall-lag":
       return detail.ms === 0
         ? "The steps have been repeated, and the wall clocks run on."
-        : "The lab repeats a step with its recorded spacing on the wall clocks.";
+        : "The lab adjusts the wall clocks, so that a repeated step has its recorded timing.";
     case "hand-all":
       return "The lab began to deliver all waiting messages, the oldest first.";
     case "hand-pass":

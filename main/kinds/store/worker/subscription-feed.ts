@@ -228,7 +228,7 @@ class Reader {
       this.#refuse(
         id,
         "too_many",
-        `A connection carries ${subscriptionsMax} subscriptions; open another one.`,
+        `A connection can have at most ${subscriptionsMax} subscriptions: open another connection.`,
       );
       return;
     }

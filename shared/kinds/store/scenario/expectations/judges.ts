@@ -30,7 +30,7 @@ const eventual =
     const calls = record.calls.filter((call) => !isStrongCall(call, scenario.cluster));
     if (calls.length === record.calls.length) return judge(value, subject);
     if (calls.length > 0) return judge(value, new Subject(scenario, { ...record, calls }, limits, dialect));
-    const found = `It judges eventual keys, and all requests were strong. Use "check: { model: kv }" or "caught-up".`;
+    const found = `This check applies only to eventual keys, but all requests were strong. Use "check: { model: kv }" or "caught-up".`;
     return result(name, "unknown", found);
   };
 

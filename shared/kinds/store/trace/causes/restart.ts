@@ -198,7 +198,7 @@ function describeDelivery(
       ? `${later} replaced ${what}.`
       : `${later} to ${what} replaced the ${versions} that it had missed.`,
     "own rows": `It restored ${what} from its own intact rows.`,
-    other: `A peer sent ${what} on another occasion, such as a purge of tombstones.`,
+    other: `A peer sent ${what} as part of another operation, such as a purge of tombstones.`,
   }[same[0]!.by];
 }
 
