@@ -109,7 +109,7 @@ promise(
 
 promise(
   {
-    release: "0.10.0",
+    release: "0.10.1",
     page: "clusters.md",
     says: "With N = 3 and three zones, each zone has one, so quorums survive the loss of a zone",
   },
@@ -127,7 +127,7 @@ promise(
 
 promise(
   {
-    release: "0.10.0",
+    release: "0.10.1",
     page: "overload.md",
     says: "Further ones get 503 `busy`",
   },
