@@ -102,7 +102,9 @@ export class WorkloadProcess {
   #exchange(call: Call | null, waitMs: number): SystemOutcome | undefined {
     Atomics.store(this.#answered, 0, 0);
     this.#port.postMessage(call);
-    Atomics.wait(this.#answered, 0, 0, waitMs);
+    // The relay sets the flag before it notifies, so the notification of the previous response may wake this wait.
+    const deadline = performance.now() + waitMs;
+    while (Atomics.wait(this.#answered, 0, 0, deadline - performance.now()) === "ok") continue;
     return receiveMessageOnPort(this.#port)?.message as SystemOutcome | undefined;
   }
 }
