@@ -89,7 +89,7 @@ function strongSentence(all: KeyCopies): string {
   const { op } = all.inDoubt;
   const text = loggedText(all.inDoubt, (value) => contentText({ op: "put", value }));
   const applied = newest === null ? "" : ` The newest applied is ${newest}.`;
-  return `${lead}${applied} ${op === "put" ? `“${text}”` : `A ${text}`} is in a log, and no node knows yet whether it is committed.`;
+  return `${lead}${applied} ${op === "put" ? `“${text}”` : `A ${text}`} is in a log, and the recording does not show yet whether it is committed.`;
 }
 
 function sentenceOf(eventLog: EventLog, all: KeyCopies, owners: readonly NodeId[]): string {

@@ -37,7 +37,7 @@ export const handActions = {
   "pass-time": z
     .strictObject({ for: duration })
     .describe(
-      "Runs the timers until a node sends a message or a request ends, for at most this duration. Needs `hold` before it.",
+      "Runs the timers until a new message is waiting or a request ends, for at most this duration. Needs `hold` before it.",
     ),
   release: z
     .literal("all")

@@ -169,10 +169,18 @@ export const reportedGroups = memoise((event: RecordedEvent) =>
 );
 
 /** The writes of strong keys that the node reports in a Raft log, and has not applied. */
-export const unappliedIn = (event: RecordedEvent) => detailOf(event, "raft-log").unapplied ?? [];
+export function unappliedIn(event: RecordedEvent) {
+  const { unapplied = [], unappliedTransactions = [] } = detailOf(event, "raft-log");
+  return [
+    ...unapplied.map(
+      ({ value = null, ...write }) => ({ ...write, value, op: value === null ? "delete" : "put" }) as const,
+    ),
+    ...unappliedTransactions.map((write) => ({ ...write, value: null, op: "transaction" }) as const),
+  ];
+}
 
 const logListingsIn = memoise((eventLog: EventLog) =>
-  listOf(eventLog, (event) => unappliedIn(event).length > 0),
+  listOf(eventLog, (event) => event.name === "raft-log" && unappliedIn(event).length > 0),
 );
 
 /** The events that report such writes. */

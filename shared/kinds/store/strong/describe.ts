@@ -6,14 +6,7 @@ import type { Detail } from "../../../events/event.ts";
 import { type DecidedValues, holdersOfDecided } from "../trace/raft-decided.ts";
 import type { CarriedEntry, RaftEventDetails, TracedEntry } from "../trace/raft-names.ts";
 import { nodeOfMember } from "./charter.ts";
-import {
-  type Command,
-  keysOf,
-  type Operation,
-  type Proposal,
-  type Versioned,
-  type Write,
-} from "./operations.ts";
+import { type Command, keysOf, type Operation, type Proposal, type Versioned } from "./operations.ts";
 import type { Marked } from "./heartbeats.ts";
 import type { StrongMessage } from "./types.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
@@ -105,26 +98,30 @@ export function tracedLog(
 
 const unappliedMax = 48;
 
-/** The keys that an entry may write. What a transaction writes depends on its comparisons, so it has no value. */
-function keysWrittenBy(write: Write | undefined) {
-  if (write?.kind === "put") return [{ key: write.key, value: short(write.value) }];
-  if (write?.kind === "delete") return [{ key: write.key, value: null }];
-  if (write?.kind !== "transaction") return [];
-  const steps = [...write.success, ...write.failure].filter(({ kind }) => kind !== "get");
-  return [...new Set(steps.map(({ key }) => key))].map((key) => ({ key, value: null, transaction: true }));
-}
-
 /**
  * A resumed session knows these writes only from here. Some may be committed and acknowledged: a node saves what it has
  * applied a little later, and after a restart it applies the rest only when a leader tells it to.
  */
-export function tracedUnapplied(log: RaftLog<Command>): Pick<RaftEventDetails["raft-log"], "unapplied"> {
-  const unapplied = log
+export function tracedUnapplied(
+  log: RaftLog<Command>,
+): Pick<RaftEventDetails["raft-log"], "unapplied" | "unappliedTransactions"> {
+  const entries = log
     .between(log.commit, log.lastIndex)
-    .flatMap(({ term, command }, offset) =>
-      keysWrittenBy(command?.write).map((write) => ({ index: log.commit + 1 + offset, term, ...write })),
-    );
-  return unapplied.length === 0 ? {} : { unapplied: unapplied.slice(-unappliedMax) };
+    .map(({ term, command }, offset) => ({ index: log.commit + 1 + offset, term, write: command?.write }));
+  const writes = entries.flatMap(({ write, ...place }) =>
+    write?.kind === "put" || write?.kind === "delete"
+      ? { ...place, key: write.key, value: write.kind === "put" ? short(write.value) : null }
+      : [],
+  );
+  const transactions = entries.flatMap(({ write, ...place }) => {
+    if (write?.kind !== "transaction") return [];
+    const steps = [...write.success, ...write.failure].filter(({ kind }) => kind !== "get");
+    return Array.from(new Set(steps.map(({ key }) => key)), (key) => ({ ...place, key }));
+  });
+  return {
+    ...(writes.length > 0 && { unapplied: writes.slice(-unappliedMax) }),
+    ...(transactions.length > 0 && { unappliedTransactions: transactions.slice(-unappliedMax) }),
+  };
 }
 
 export function tracedRole(

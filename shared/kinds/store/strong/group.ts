@@ -318,7 +318,7 @@ export class Group {
       member,
       reason,
       ...tracedLog(this.raft.log),
-      ...(reason === "start" && tracedUnapplied(this.raft.log)),
+      ...((reason === "start" || !this.raft.hasElectionTimer) && tracedUnapplied(this.raft.log)),
     }));
   }
 

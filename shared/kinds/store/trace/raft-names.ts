@@ -37,8 +37,8 @@ export const raftEvents = {
   /**
    * The whole log of a group: at the `start` of a life or a member, after a `snapshot` replaced it, after it was
    * `compacted`, or as part of the `present` state. `terms` has the first index and the term of each run of entries after the base.
-   * At a `start` and in the `present` state, `unapplied` has the last 48 writes of keys after `commit`. A put has the
-   * beginning of its `value`, which is null for a delete and for a key that a `transaction` may write.
+   * At a `start`, in the `present` state, and always with manual elections, `unapplied` has the last 48 puts and deletes
+   * after `commit`, with the beginning of each value. `unappliedTransactions` has the last 48 keys that transactions may write.
    */
   "raft-log": {
     group: number,
@@ -51,17 +51,8 @@ export const raftEvents = {
     last: number,
     commit: number,
     members: members,
-    unapplied: optional(
-      list(
-        object({
-          index: number,
-          term: number,
-          key: text,
-          value: nullable(text),
-          transaction: optional(boolean),
-        }),
-      ),
-    ),
+    unapplied: optional(list(object({ index: number, term: number, key: text, value: nullable(text) }))),
+    unappliedTransactions: optional(list(object({ index: number, term: number, key: text }))),
     decided,
   },
   /**

@@ -37,7 +37,7 @@ it("a resumed session begins with the values, tombstones and strong keys that su
   const applied = "A strong key: Raft orders its writes. The newest is “bob”.";
   expect(keySentence(eventLog, "lock")).toBeOneOf([
     applied,
-    "A strong key: Raft orders its writes. “bob” is in a log, and no node knows yet whether it is committed.",
+    "A strong key: Raft orders its writes. “bob” is in a log, and the recording does not show yet whether it is committed.",
   ]);
   await eventually(async () => expect(keySentence(EventLog.of(await lab.recorded()), "lock")).toBe(applied));
 });

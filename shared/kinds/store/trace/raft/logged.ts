@@ -49,10 +49,9 @@ export function entriesOfKey(eventLog: EventLog, key: Key, at: TimeMs | null): K
   }
   // After a resume, the session lacks the requests.
   for (const event of logListings(eventLog).filter(isPast))
-    for (const { index = 0, term, key: own, value = null, transaction } of unappliedIn(event)) {
+    for (const { index = 0, term, key: own, op, value } of unappliedIn(event)) {
       const name = `${index} ${term}`;
       if (own !== key || found.has(name)) continue;
-      const op = transaction === true ? "transaction" : value === null ? "delete" : "put";
       found.set(name, { op, value, request: `found-${name}` as RequestId, index, isFound: true });
     }
   return found;
