@@ -35,6 +35,9 @@ export function StrongCopies(props: { readonly model: SessionModel; readonly key
         No strong write of {keyName} has been committed in this session so far.
       </p>
     );
+  // A write that is only in logs may have been acknowledged.
+  const hasLogged = group.members.some((member) => loggedAt(member, entries).length > 0);
+  const upToDate = hasLogged ? "newest applied" : "up to date";
   return (
     <div className={styles["columns"]}>
       <div className={styles["column"]}>
@@ -62,11 +65,7 @@ export function StrongCopies(props: { readonly model: SessionModel; readonly key
                   </td>
                   <td>
                     {version === versions.at(-1) ? (
-                      logged.length > 0 ? (
-                        "has unapplied writes"
-                      ) : (
-                        "up to date"
-                      )
+                      upToDate
                     ) : (
                       <span className={styles["behind"]}>behind, at entry {formatIndex(member.commit)}</span>
                     )}

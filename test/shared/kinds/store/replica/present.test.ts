@@ -62,3 +62,15 @@ it("restates a Raft log up to its end, with the node's role", () => {
   expect(restated(cluster, "raft-role")).toMatchObject([{ detail: { group: 0, role: raft.role } }]);
   expect(restated(cluster, "raft-charter")).toHaveLength(1);
 });
+
+it("lists a write that the leader has in its log, and cannot commit", () => {
+  const cluster = started();
+  const put = { op: "put", key: cart, consistency: "strong" } as const;
+  cluster.ask("node-1", { ...put, value: "milk" });
+  const nodes = ["node-1", "node-2", "node-3"];
+  const leader = nodes.find((node) => cluster.replica(node).strong.groups[0]!.raft.role === "leader")!;
+  for (const node of nodes) if (node !== leader) cluster.kill(node);
+  expect(cluster.ask(leader, { ...put, value: "eggs" }).ok).toBe(false);
+  const log = restatedEvents(cluster.replica(leader), cluster.now).find(({ name }) => name === "raft-log");
+  expect(log?.detail).toMatchObject({ unapplied: [{ key: cart, value: "eggs" }] });
+});
