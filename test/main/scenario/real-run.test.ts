@@ -15,6 +15,12 @@ import { fieldOf } from "../../../shared/events/typed.ts";
 import { attemptsOf } from "../../../shared/trace/clients/attempts.ts";
 import { skipped } from "../../skipped.ts";
 import { causalClient, expectSessionsKept } from "../../shared/scenario/causal-client.ts";
+import {
+  expectRetryReplaced,
+  expectValueBack,
+  replacedRetry,
+  returnedValue,
+} from "../../shared/scenario/replaced-retry.ts";
 import { isRunning } from "../lab/running-lab.ts";
 import { workersOf } from "./workers.ts";
 import { workerEntry } from "../../entries.ts";
@@ -67,6 +73,16 @@ describe("clients", () => {
     const { record, verdict } = await play(causalClient);
     expect(verdict.broken).toBeNull();
     expectSessionsKept(record);
+  });
+});
+
+describe("the final state", () => {
+  it("does not show a retried write that was replaced", async () => {
+    expectRetryReplaced(await play(replacedRetry));
+  });
+
+  it("shows a value that has really returned", async () => {
+    expectValueBack(await play(returnedValue));
   });
 });
 

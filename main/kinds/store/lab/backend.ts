@@ -17,11 +17,16 @@ import { errorSchema, type HttpRequest, readBody, throwIfRefused } from "../../.
 import { WorkerBackend } from "../../../lab/processes/worker-backend.ts";
 import { dataAnswerOf, storeDataRequest } from "./data.ts";
 import { storeFlags } from "./flags.ts";
-import { storeAnswerOf, storeHttpOf, viewOf } from "./scenario-calls.ts";
+import { storeAnswerOf, storeHttpOf } from "./scenario-calls.ts";
 import { answerMsFor } from "../../../../shared/lab/pacer.ts";
 
 const comparisonSchema = z.object({ exchange: z.string().nullable().optional() });
 const rangesSchema = z.object({ ranges: z.array(z.object({ range: z.string(), keys: z.number() })) });
+const viewPageSchema = z.object({
+  view: z.looseObject({ keys: z.array(z.unknown()) }),
+  next: z.string().nullable(),
+});
+const viewKeysMax = 10_000;
 const raftSchema = z.object({
   groups: z.array(
     z.object({ role: z.string(), term: z.number(), voters: z.array(z.string()), voters_pinned: z.boolean() }),
@@ -77,8 +82,15 @@ export class StoreBackend extends WorkerBackend implements StoreOperator {
     return dataAnswerOf(node, await this.send(node, { ...storeDataRequest(request), answerMs }));
   }
 
-  override view(node: string): Promise<object> {
-    return viewOf((path) => this.#get(node, path));
+  /** Joins the pages of the core's own view, which the simulator reads directly. */
+  override async view(node: string): Promise<object> {
+    const pageAfter = async (key: string) => {
+      const path = `/api/v1/view?limit=${viewKeysMax}&after=${encodeURIComponent(key)}`;
+      return readBody(node, await this.#get(node, path), viewPageSchema);
+    };
+    const pages = [await pageAfter("")];
+    for (let { next } = pages[0]!; next !== null; { next } = pages.at(-1)!) pages.push(await pageAfter(next));
+    return { ...pages[0]!.view, keys: pages.flatMap(({ view }) => view.keys) };
   }
 
   override async act({ name, value }: KindAction, { supervisor, recorder }: LabCluster): Promise<void> {

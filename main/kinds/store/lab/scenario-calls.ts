@@ -1,20 +1,13 @@
 /** The requests of a scenario's clients in the store's HTTP API, and what its answers mean. */
 import { z } from "zod";
-import {
-  actAnswered,
-  type StoreView,
-  strongAnswered,
-} from "../../../../shared/kinds/store/scenario/answers.ts";
+import { actAnswered, strongAnswered } from "../../../../shared/kinds/store/scenario/answers.ts";
 import type { CallAnswer, ClientCall, DataRequest } from "../../../../shared/scenario/run.types.ts";
-import { type Key, asKey, asNodeId, asRequestId } from "../../../../shared/ids.ts";
-import { type KeyState, parseDot } from "../../../../shared/clock/dotted.ts";
-import type { MemberStatus } from "../../../../shared/events/names.ts";
+import { asRequestId } from "../../../../shared/ids.ts";
 import { callAnswered, dataAnswered } from "../../../../shared/scenario/client-answers.ts";
 import type { ModuleRequest } from "../../../../shared/kinds/store/scenario/requests.ts";
 import { answerSchema, storeDataRequest } from "./data.ts";
 import type { HttpRequest } from "../../../lab/http.ts";
 
-const clock = z.record(z.string(), z.number());
 const actSchema = z.object({
   ok: z.literal(true),
   id: z.string().optional(),
@@ -87,74 +80,4 @@ function readData(body: unknown, op: string): CallAnswer | null {
   const named = op === "get" || dot === undefined ? dots : [dot];
   const request = asRequestId(request_id);
   return dataAnswered({ ok: true, values, dots: named, context, request }, session, repeated);
-}
-
-const statuses: Readonly<Record<string, MemberStatus>> = {
-  alive: "alive",
-  suspected: "suspect",
-  dead: "dead",
-  left: "left",
-};
-const membersSchema = z.object({
-  cluster_members: z.record(
-    z.string(),
-    z.object({
-      node_id: z.string().transform(asNodeId),
-      status: z.string().transform((word) => statuses[word]!),
-      incarnation: z.number(),
-    }),
-  ),
-});
-const ringSchema = z.object({
-  virtual_nodes: z.number(),
-  nodes: z.record(z.string(), z.object({ zone: z.string().optional() })),
-});
-const keysSchema = z.object({
-  keys: z.array(
-    z.object({
-      key: z.string().transform(asKey),
-      context: clock,
-      versions: z.array(
-        z.object({ dot: z.string().transform(parseDot), value: z.string().nullable(), at: z.number() }),
-      ),
-    }),
-  ),
-  next: z.string().nullable(),
-});
-const keysLimit = 10_000;
-
-/** The state of a running node. `get` resolves with the body of its answer. */
-export async function viewOf(
-  get: (path: string) => Promise<unknown>,
-): Promise<Omit<StoreView, "node" | "running">> {
-  const [members, ring, keys] = await Promise.all([
-    get("/gossip/members").then((body) => membersSchema.parse(body)),
-    get("/api/v1/ring").then((body) => ringSchema.parse(body)),
-    allKeys(get),
-  ]);
-  const zones = Object.entries(ring.nodes).flatMap(([node, { zone }]) =>
-    zone === undefined ? [] : [[node, zone] as const],
-  );
-  return {
-    members: Object.values(members.cluster_members).map(({ node_id: node, status, incarnation }) => ({
-      node,
-      status,
-      incarnation,
-    })),
-    ring: Object.keys(ring.nodes).map((node) => asNodeId(node)),
-    virtualNodes: ring.virtual_nodes,
-    ...(zones.length > 0 && { zones: Object.fromEntries(zones) }),
-    keys,
-  };
-}
-
-async function allKeys(get: (path: string) => Promise<unknown>): Promise<(readonly [Key, KeyState])[]> {
-  const all: (readonly [Key, KeyState])[] = [];
-  for (let after: string | null = ""; after !== null;) {
-    const query: string = `limit=${keysLimit}&after=${encodeURIComponent(after)}`;
-    const { keys, next } = keysSchema.parse(await get(`/api/v1/keys?${query}`));
-    for (const { key, context, versions } of keys) all.push([key, { context, versions }]);
-    after = next;
-  }
-  return all;
 }

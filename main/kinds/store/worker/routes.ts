@@ -33,6 +33,7 @@ import {
   status,
   topology,
   vectorClock,
+  viewPage,
 } from "./views.ts";
 import { HttpError, sendError, sendJson } from "../../../worker/http/http.ts";
 import { keyIn } from "../../../worker/http/keys.ts";
@@ -92,6 +93,13 @@ const table: Routes<HandlerWith<Service>> = {
     GET: [
       "read",
       ({ subject }, query) => keys(subject, query.get("after"), readLimit(query.get("limit"), keysShownMax)),
+    ],
+  },
+  "/api/v1/view": {
+    GET: [
+      "read",
+      ({ subject }, query) =>
+        viewPage(subject, query.get("after"), readLimit(query.get("limit"), keysShownMax)),
     ],
   },
   "/api/v1/hints": { GET: ["read", ({ subject }) => hints(subject)] },

@@ -4,7 +4,7 @@ import { describeStart } from "../../../../shared/kinds/store/trace/start-decisi
 import type { Member } from "../../../../shared/kinds/store/membership/types.ts";
 import type { Key, NodeId } from "../../../../shared/ids.ts";
 import { asKey } from "../../../../shared/ids.ts";
-import { formatDot, liveVersions } from "../../../../shared/clock/dotted.ts";
+import { formatDot, type KeyState, liveVersions } from "../../../../shared/clock/dotted.ts";
 import type { Replica } from "../../../../shared/kinds/store/replica/replica.ts";
 import { pageOf } from "../../../../shared/kinds/store/tables/page.ts";
 import { compareText } from "../../../../shared/text/canonical.ts";
@@ -149,23 +149,35 @@ function conflict(replica: Replica, key: Key) {
   };
 }
 
-/** One page of the keys that this node stores, in their order, each with its whole state, tombstones included. */
+/** The keys after `after`, in their order. `next` is where the next page begins, and null at the end. */
+function pageOfKeys<Shown>(
+  all: Iterable<readonly [Key, KeyState]>,
+  after: string | null,
+  limit: number,
+  show: (entry: readonly [Key, KeyState]) => Shown,
+): { keys: Shown[]; next: Key | null } {
+  const entries = [...all]
+    .filter(([key]) => after === null || key > after)
+    .toSorted(([a], [b]) => compareText(a, b));
+  const shown = pageOf(entries, limit, show);
+  return { keys: shown, next: entries.length > shown.length ? entries[shown.length - 1]![0] : null };
+}
+
+/** One page of the keys that this node stores, each with its context and versions, tombstones included. */
 export function keys({ node, replica }: Subject, after: string | null, limit: number) {
-  const names = [...replica.keys.keys()].filter((key) => after === null || key > after).toSorted(compareText);
-  const shown = pageOf(names, limit, (key) => {
-    const { context, versions } = replica.keys.get(key)!;
-    return {
-      key,
-      context,
-      versions: versions.map(({ dot, value, at }) => ({ dot: formatDot(dot), value, at })),
-    };
-  });
-  return {
-    node_id: node,
-    keys: shown,
-    /** Where the next page begins; null at the end. */
-    next: names.length > shown.length ? shown.at(-1)!.key : null,
-  };
+  const page = pageOfKeys(replica.keys, after, limit, ([key, { context, versions }]) => ({
+    key,
+    context,
+    versions: versions.map(({ dot, value, at }) => ({ dot: formatDot(dot), value, at })),
+  }));
+  return { node_id: node, ...page };
+}
+
+/** The core's view, with one page of its keys. Nothing is converted, so that judges see what they see in the simulator. */
+export function viewPage({ node, replica }: Subject, after: string | null, limit: number) {
+  const view = replica.view();
+  const { keys: shown, next } = pageOfKeys(view.keys, after, limit, (entry) => entry);
+  return { node_id: node, view: { ...view, keys: shown }, next };
 }
 
 const zoneField = (zone: string | undefined): { zone?: string } => (zone === undefined ? {} : { zone });
