@@ -58,12 +58,7 @@ export function checkConvergence(
     return verdicts.invalid(
       `Replicas of ${key} differ at the end.`,
       [],
-      [
-        ...[0, other].map(
-          (index) => `${holders[index]} holds ${describeVersions(versions[index]!)} for ${key}.`,
-        ),
-        "Writes have stopped, so the replicas should be identical.",
-      ],
+      [0, other].map((index) => `${holders[index]} holds ${describeVersions(versions[index]!)} for ${key}.`),
     );
   }
   if (compared === 0) {

@@ -232,7 +232,7 @@ function reused(verdicts: Verdicts, twins: readonly [WrittenVersion, WrittenVers
     [
       asSentence(`${did(first.operation)}, acknowledged as ${first.dot}`),
       asSentence(`${did(second.operation)}, acknowledged as ${second.dot} as well`),
-      "A dot must identify a single write. Replicas treat these two writes as the same write, so one of them is lost.",
+      "A dot must identify a single write, or replicas may take one write for another.",
     ],
   );
 }
@@ -245,7 +245,9 @@ function lost(
 ): Verdict {
   const { operation, dot } = write;
   const key = operation.key ?? "";
-  const overwriters = ofKey.filter((other) => other !== write && covers(other, parseDot(dot!)));
+  const overwriters = ofKey.filter(
+    (other) => other !== write && other.operation.outcome !== "fail" && covers(other, parseDot(dot!)),
+  );
   const found = states.map(({ node, keys }) => {
     const versions = keys.find(([name]) => name === key)?.[1].versions ?? [];
     return `${node} ${versions.length === 0 ? "nothing" : versions.map(({ value }) => inShort(value)).join(", ")}`;
@@ -258,7 +260,7 @@ function lost(
       `At the end the replicas hold for ${key}: ${found.join("; ")}.`,
       overwriters.length === 0
         ? "No causally later write replaced it."
-        : `The writes that had overwritten it are gone as well: ${overwriters.map(({ operation }) => asked(operation)).join(", ")}.`,
+        : `The writes that could have replaced it are missing as well: ${overwriters.map(({ operation }) => asked(operation)).join(", ")}.`,
     ],
   );
 }

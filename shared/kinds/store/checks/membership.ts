@@ -166,7 +166,7 @@ export function checkAccuracy(
       [],
       [
         `${event.node} called ${about} dead ${at(event)}.`,
-        `For ${settleMs} ms before, ${about} was neither stopped nor paused, and none of its links was blocked or changed.`,
+        `For ${settleMs} ms before, ${about} was neither stopped nor paused, and none of its links was blocked, lost messages or had a latency above ${slowMs} ms.`,
       ],
       [refOf(event)],
     );

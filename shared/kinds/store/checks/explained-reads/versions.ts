@@ -56,14 +56,18 @@ export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Un
       if (!isInTime(read, put)) break;
       if (first !== undefined && isInTime(read, first)) continue;
       if (!sources.includes(put) && history.isOwed(read, put))
-        return isLost(read, put, "No client that had seen this write overwrote or deleted the key.");
+        return isLost(
+          read,
+          put,
+          "No client that had seen this write had overwritten or deleted the key by then.",
+        );
     }
     const isOwed = (put: ClientOperation) => history.isOwed(read, put);
     const last = everyPut.findLast(isOwed);
     if (last === undefined) return null;
     if (isLastOnly) {
       const isExplained = sources.length > 0 || deletes.some((write) => isInTime(read, write));
-      return isExplained ? null : isLost(read, everyPut.find(isOwed)!, "Nobody deleted the key.");
+      return isExplained ? null : isLost(read, everyPut.find(isOwed)!, "Nobody had deleted the key by then.");
     }
     const isAfter = ({ operation }: ClientOperation) => operation.returned > last.operation.invoked;
     if (sources.some(isAfter) || deletes.some((write) => isInTime(read, write) && isAfter(write)))
@@ -71,7 +75,9 @@ export function unexplainedVersion(history: KeyHistory, isLastOnly: boolean): Un
     return isLost(
       read,
       last,
-      "Every value that the read returned was written before the missing write began.",
+      sources.length === 0
+        ? "The read returned no value, although no delete can have come between the write and the read."
+        : "Every value that the read returned was written before the missing write began.",
     );
   }
 
@@ -107,7 +113,7 @@ export function outOfNowhere({ failed }: KeyHistory, read: ClientOperation, valu
       asSentence(did(read.operation)),
       refused
         ? asSentence(
-            `the only write of it was refused, and its client told that it had no effect: ${did(refused.operation)}`,
+            `a write of it was refused, and its client told that it had no effect: ${did(refused.operation)}`,
           )
         : "No write of this value had begun when the read returned.",
     ],

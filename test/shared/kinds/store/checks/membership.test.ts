@@ -65,6 +65,11 @@ const accuracy = (text: string) => checkAccuracy(trace(begin + text), bounds);
 const completeness = (text: string) => checkCompleteness(trace(begin + text), bounds);
 
 describe("accuracy", () => {
+  it("does not deny a change of a link that was too small to matter", () => {
+    const { counterExample } = accuracy("\n 5000 lab link A>B quick\n 9000 A member B dead");
+    expect(counterExample!.why[1]).toContain(`lost messages or had a latency above ${bounds.slowMs} ms.`);
+  });
+
   it.each([
     ["no verdict at all", ""],
     ["a suspicion", "\n 5000 A member B suspect"],

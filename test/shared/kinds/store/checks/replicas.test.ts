@@ -64,7 +64,7 @@ describe("convergence", () => {
   ])("is not when one holds %s", (_, nodes, why) => {
     const found = checkConvergence(states(nodes));
     expect(found).toMatchObject({ verdict: "invalid", summary: "Replicas of x differ at the end." });
-    expect(found.counterExample!.why.slice(0, 2)).toEqual(why);
+    expect(found.counterExample!.why).toEqual(why);
   });
 
   it("asks only the replicas of a key that run", () => {
@@ -184,6 +184,16 @@ describe("durability", () => {
     const found = checkDurability(writes, states({ A: { x: { "A:1": "b" } } }));
     expect(found).toMatchObject({ verdict: "invalid", summary: "Two writes were acknowledged as A:1." });
     expect(found.counterExample!.operations).toHaveLength(2);
+  });
+
+  it("claims no loss for a dot that two keys share, and no overwrite by a refused write", () => {
+    const [first, second] = writesOf(["put a", "A:1"], ["put b", "A:1", { A: 1 }]);
+    const why = (other: WrittenVersion, held: FinalState[]) =>
+      checkDurability([first!, other], held).counterExample!.why.join(" ");
+    const elsewhere = { ...second!, operation: { ...second!.operation, key: "y" } };
+    expect(why(elsewhere, states({ A: { x: { "A:1": "a" }, y: { "A:1": "b" } } }))).not.toContain("lost");
+    const refused = { ...second!, dot: null, operation: { ...second!.operation, outcome: "fail" as const } };
+    expect(why(refused, states({ A: {} }))).toContain("No causally later write replaced it.");
   });
 
   it("does not call valid what it cannot judge", () => {

@@ -51,6 +51,17 @@ function added(key: string, values: readonly string[], found: string) {
 }
 
 describe("explained reads", () => {
+  it.each([
+    ["siblings", "had overwritten or deleted the key by then."],
+    ["last-write-wins", "Nobody had deleted the key by then."],
+  ] as const)("does not deny a delete that came after the read: %s", (strategy, words) => {
+    const remove = asked(get("k"), { op: "delete" });
+    const calls = [write(), callOf("B", get("k"), { values: [] }), callOf("A", remove)];
+    expect(judged(explained, { calls }, {}, { replication: { conflicts: { k: strategy } } }).found).toContain(
+      words,
+    );
+  });
+
   it("asks for each acknowledged write where the quorums of read and write meet", () => {
     expect(missed({})).toBe("violated");
     expect(missed({ quorum: { r: 1 } })).toBe("holds");
