@@ -30,10 +30,17 @@ interface Written {
   readonly counter: number;
 }
 
-/** Accesses without an answer may be left out, because the rule does not concern them. */
-export function checkFreshReads(accesses: readonly Access[]): Verdict {
+/**
+ * Accesses without an answer may be left out, because the rule does not concern them. The answers do not show why a read
+ * was stale: `explain` may add sentences on that.
+ */
+export function checkFreshReads(
+  accesses: readonly Access[],
+  explain: (write: Access, read: Access) => readonly string[] = () => [],
+): Verdict {
   const verdicts = verdictsOf("fresh-reads", accesses.length);
-  for (const { read, missed } of staleReads(accesses)) return stale(verdicts, missed, read);
+  for (const { read, missed } of staleReads(accesses))
+    return stale(verdicts, missed, read, explain(missed, read));
   const reads = accesses.filter(({ dot }) => dot === null).length;
   return verdicts.valid(`${plural(reads, "read")}: each had seen every write acknowledged before it began.`);
 }
@@ -62,7 +69,7 @@ export function* staleReads(
   }
 }
 
-function stale(verdicts: Verdicts, write: Access, read: Access): Verdict {
+function stale(verdicts: Verdicts, write: Access, read: Access, reasons: readonly string[]): Verdict {
   return verdicts.refuted({
     summary: `A read of ${read.operation.key} missed a write that was acknowledged before it began.`,
     proof: [write.operation, read.operation],
@@ -70,7 +77,7 @@ function stale(verdicts: Verdicts, write: Access, read: Access): Verdict {
     why: [
       `${asSentence(did(write.operation)).slice(0, -1)}, as ${write.dot}, and was acknowledged.`,
       `After that ${did(read.operation)}, and the answer had not seen ${write.dot}.`,
-      "The replicas that acknowledged the write and the replicas that responded to the read do not overlap.",
+      ...reasons,
     ],
   });
 }

@@ -33,12 +33,16 @@ type Fate = "there" | "gone" | "open";
 /** For larger sums, the check only compares the value with the smallest and the largest possible sum. */
 const sumsMax = 1_000_000;
 
-/** Returns "unsaid" when a write did not say what its client had read, so that nobody knows how much it added. */
-export function unexplainedSum(history: KeyHistory): Unexplained | "unsaid" | null {
+/** A write of a counter that did not say what its client had read, so that nobody knows how much it added. */
+export interface Unsaid {
+  readonly unsaid: Operation;
+}
+
+export function unexplainedSum(history: KeyHistory): Unexplained | Unsaid | null {
   const parts: Part<number>[] = [];
   for (const write of history.writes.filter(isPut)) {
     const before = write.basis === null ? 0 : Number(write.basis.shown[0] ?? 0);
-    if (write.basis === null && write.sawUntil !== -Infinity) return "unsaid";
+    if (write.basis === null && write.sawUntil !== -Infinity) return { unsaid: write.operation };
     parts.push({ write, added: Number(write.operation.input) - before });
   }
   for (const read of history.reads) {

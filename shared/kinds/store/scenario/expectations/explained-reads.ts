@@ -70,14 +70,30 @@ export const judgeExplainedReads: Judge<"explained-reads"> = (how, subject) => {
   const keys = every
     .filter(({ key }) => !lost.includes(key))
     .map((ofKey): KeyOperations => ({ ...ofKey, all: [...ofKey.all, ...ofKey.finalRead] }));
-  if (keys.length === 0) return result(text, "unknown", "No client wrote a key that can be judged.");
-  const judged = asResult(text, checkExplainedReads(keys, meetsIn(subject, callOf)), subject);
-  if (lost.length === 0) return judged;
-  return {
-    ...judged,
-    found: `${judged.found} Not judged, because all disks of a write were lost: ${lost.join(", ")}.`,
-  };
+  const leftOut = [
+    ...describeUnsupported(subject, callOf),
+    ...(lost.length === 0 ? [] : [`Not judged, because all disks of a write were lost: ${lost.join(", ")}.`]),
+  ];
+  if (keys.length === 0)
+    return result(text, "unknown", leftOut.join(" ") || "No client wrote a key that can be judged.");
+  return asResult(text, checkExplainedReads(keys, meetsIn(subject, callOf), leftOut), subject);
 };
+
+const keysNamedMax = 4;
+
+/** One sentence for each strategy whose keys were written, and cannot be judged. */
+function describeUnsupported({ scenario }: Subject, callOf: ReadonlyMap<number, CallRecord>): string[] {
+  const strategies = new Strategies(scenario.cluster.replication?.conflicts ?? {});
+  const written = new Set<Key>();
+  for (const { call } of callOf.values())
+    if (call.request.kind === "data" && call.request.op !== "get") written.add(call.request.key);
+  return [...Map.groupBy(written, (key) => strategies.of(key))]
+    .filter(([strategy]) => !kinds.has(strategy))
+    .map(([strategy, keys]) => {
+      const more = keys.length > keysNamedMax ? ` and ${keys.length - keysNamedMax} more` : "";
+      return `Not judged, because the check does not support the strategy "${strategy}": ${keys.slice(0, keysNamedMax).join(", ")}${more}.`;
+    });
+}
 
 /** The operations on one key, each with the answer on which it was based. */
 function withBases(

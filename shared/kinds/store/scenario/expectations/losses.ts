@@ -8,6 +8,7 @@ import type { Operation, Verdict } from "../../../../checks/types.ts";
 import { did } from "../../../../checks/describe.ts";
 import type { ExpectationResult } from "../../../../scenario/run.types.ts";
 import { doubtsOf, type Readers } from "./doubts.ts";
+import { describeQuorums } from "./quorums.ts";
 import { plural } from "../../../../text/phrases.ts";
 import {
   amountOf,
@@ -79,7 +80,8 @@ export const judgeFreshReads: Judge<"fresh-reads"> = (_, subject) => {
   if (reads === 0 || reads === accesses.length) {
     return result(words, "unknown", "The check needs an acknowledged write and a read that got a response.");
   }
-  return unlessDoubted(words, checkFreshReads(accesses), subject, "clients");
+  const verdict = checkFreshReads(accesses, (write, read) => describeQuorums(subject, write, read));
+  return unlessDoubted(words, verdict, subject, "clients");
 };
 
 /** What the dots show. */

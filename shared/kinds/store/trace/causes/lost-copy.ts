@@ -66,6 +66,11 @@ export function harmsBehind(eventLog: EventLog, { node, lost }: Tenure): Recorde
   return tear === undefined ? [end] : [tear, end];
 }
 
+export function isPowerCut(act: RecordedEvent): boolean {
+  const { "power-cut": isCut, tear } = detailOf(act, "disk");
+  return isCut === true || tear === true;
+}
+
 /**
  * The decision to hold its old rows back, if the node's process at that event (or its latest) still kept to it. Such a node
  * reports no copy, although the intact ones are on its disk.

@@ -14,7 +14,7 @@ import { outlineOf } from "../../../../trace/outline/outline.ts";
 import { flowOf } from "../flow.ts";
 import { explainConflict } from "./explain-conflict.ts";
 import { keyStoryOf } from "./key-story.ts";
-import { harmsBehind, harmsToEntry, stillHoldingBack, tenuresOf } from "./lost-copy.ts";
+import { harmsBehind, harmsToEntry, isPowerCut, stillHoldingBack, tenuresOf } from "./lost-copy.ts";
 import { describeMisses, nounOf, storesOf } from "./write.ts";
 import { isExit } from "../../../../trace/faults/processes.ts";
 
@@ -131,11 +131,6 @@ export function describeEarlierLoss(
     answer: [claiming(words, inOrder(asked, end, began), lacking), ...answer],
     sentences: inquiry.inTime([...sentences, inquiry.tell(began), inquiry.tell(reply, lacking)]),
   };
-}
-
-function isPowerCut(act: RecordedEvent): boolean {
-  const { "power-cut": isCut, tear } = detailOf(act, "disk");
-  return isCut === true || tear === true;
 }
 
 /** `acts`: what destroyed the copies. */

@@ -14,16 +14,18 @@ import { explainUndelivered, namesFault } from "../../../../explain/causes/undel
 import { eventOf } from "../../../../explain/causes/acts.ts";
 import { latencyOf } from "../../../../explain/causes/latency.ts";
 import { intervalsAt } from "../../../../trace/faults/in-force.ts";
+import { describeCommonReplicas } from "./common-replica.ts";
 import { describeKeptAway } from "./kept-away.ts";
 import { describeEarlierLoss } from "./lost-write.ts";
 import { harmsBehind, holdingBackAt, stillHoldingBack, tenuresOf } from "./lost-copy.ts";
-import { listingOf } from "../../../../trace/keys/holdings.ts";
+import { holderOf, listingOf } from "../../../../trace/keys/holdings.ts";
 import { flowOf } from "../flow.ts";
 import type { Acknowledged, Answer, Read } from "./key-story.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { detailOf } from "../../../../events/typed.ts";
+import { lifetimesOf } from "../../../../trace/faults/intervals.ts";
+import { detailOf, isLab } from "../../../../events/typed.ts";
 
 export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowledged): Draft {
   const { key, node } = read.flow;
@@ -89,7 +91,7 @@ function describeQuorums(inquiry: Inquiry, read: Read, missed: Acknowledged): Re
   return {
     answer: [
       ...(namesFault(inquiry, absences)
-        ? claimedCause(inquiry.eventLog, absences, missed.reply, flow.began.at)
+        ? claimedCause(inquiry.eventLog, withoutPowerCutKills(inquiry, absences), missed.reply, flow.began.at)
         : []),
       ...slowLinks.map(({ answer }) => answer),
       ...keptAway.answer,
@@ -98,6 +100,11 @@ function describeQuorums(inquiry: Inquiry, read: Read, missed: Acknowledged): Re
         ...quorums,
       ),
       ...overlap,
+      ...describeCommonReplicas(
+        inquiry.eventLog,
+        common.filter((node) => !holding.some((each) => each.node === node)),
+        { key: flow.key, dot: missed.write.dot, began: flow.began, reply },
+      ),
       ...standInsOf(inquiry, "write", missed.reply),
       ...standInsOf(inquiry, "read", reply),
     ],
@@ -122,6 +129,17 @@ function describeQuorums(inquiry: Inquiry, read: Read, missed: Acknowledged): Re
       inquiry.tell(reply, lacking(read, missed)),
     ]),
   };
+}
+
+/** A kill that tears the disk is one fault, the power cut. If that is named, the kill needs no clause. */
+function withoutPowerCutKills({ eventLog }: Inquiry, reasons: readonly Sentence[]): Sentence[] {
+  const named = new Set(reasons.flatMap(({ events }) => events));
+  return reasons.filter(({ events }) => {
+    const act = eventOf(eventLog, events.at(-1) ?? 0);
+    if (act === undefined || !isLab(act, "kill")) return true;
+    const { tear } = lifetimesOf(eventLog).at(holderOf(act), act);
+    return tear === undefined || !named.has(tear.id);
+  });
 }
 
 /** A second sufficient cause: the link on which the write was lost, or never sent, was also too slow for this reading. */
