@@ -211,6 +211,15 @@ describe("what the node stores", () => {
     expect((await ask("limit=10000"))["next"]).toBeNull();
   });
 
+  it("comes with its idempotency records in the pages of the view", async () => {
+    await node.put("view:b", "second");
+    await node.request("PUT", "/api/v1/data/view:a", { value: "first" }, { "Idempotency-Key": "t1" });
+    expect((await node.request("GET", "/api/v1/view?after=view:&limit=1")).body).toMatchObject({
+      view: { ring: ["node-1"], keys: [["view:a", { marks: [{ token: "t1" }] }]] },
+      next: "view:a",
+    });
+  });
+
   it("names the request that an answer belongs to, as the trace does", async () => {
     const ids = [await node.put("named", "x"), await node.get("named")].map(({ body }) => body["request_id"]);
     expect(ids).toEqual([expect.stringMatching(/^node-1\./), expect.stringMatching(/^node-1\./)]);

@@ -56,7 +56,8 @@ describe("explained reads", () => {
     ["last-write-wins", "Nobody had deleted the key by then."],
   ] as const)("does not deny a delete that came after the read: %s", (strategy, words) => {
     const remove = asked(get("k"), { op: "delete" });
-    const calls = [write(), callOf("B", get("k"), { values: [] }), callOf("A", remove)];
+    const writes = [write(), callOf("A", put("k", "w"))];
+    const calls = [...writes, callOf("B", get("k"), { values: [] }), callOf("A", remove)];
     expect(judged(explained, { calls }, {}, { replication: { conflicts: { k: strategy } } }).found).toContain(
       words,
     );

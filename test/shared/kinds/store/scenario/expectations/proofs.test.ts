@@ -139,26 +139,27 @@ describe("the proof of a stale read", () => {
   });
 });
 
+const putOf = (value: number, more = "") => `{ do: { put: { node: A, key: k, value: "${value}"${more} } } }`;
+const judge = (strategy: string, ...steps: string[]) =>
+  resultOf(playSteps("explained-reads", `replication: { conflicts: { k: ${strategy} } }`, steps));
+
 describe("explained-reads without a verdict", () => {
   const get = "{ do: { get: { node: A, key: k, as: seen } } }";
-  const put = (value: number, more = "") => `{ do: { put: { node: A, key: k, value: "${value}"${more} } } }`;
-  const judge = (strategy: string, ...steps: string[]) =>
-    resultOf(playSteps("explained-reads", `replication: { conflicts: { k: ${strategy} } }`, steps));
 
   it("names the write of a counter that it cannot judge, and its advice works", () => {
-    const later = [get, put(8, ", context: seen"), get];
-    expect(judge("counter", put(7), ...later)).toMatchObject({
+    const later = [get, putOf(8, ", context: seen"), get];
+    expect(judge("counter", putOf(7), ...later)).toMatchObject({
       verdict: "unknown",
       found:
         'The counter k cannot be judged: process client-A sent "7" without the context of a read, so the amount that it added is not known. Send each put of a counter with the "context" of a read.',
     });
-    expect(judge("counter", get, put(7, ", context: seen"), ...later).verdict).toBe("holds");
+    expect(judge("counter", get, putOf(7, ", context: seen"), ...later).verdict).toBe("holds");
   });
 
   it("names a key whose strategy it cannot judge", () => {
     const found = 'Not judged, because the check does not support the strategy "max": k.';
-    expect(judge("max", put(7), get)).toMatchObject({ verdict: "unknown", found });
+    expect(judge("max", putOf(7), get)).toMatchObject({ verdict: "unknown", found });
     const other = "{ do: { get: { node: A, key: other } } }";
-    expect(judge("max", put(7), get, other)).toMatchObject({ verdict: "unknown", found });
+    expect(judge("max", putOf(7), get, other)).toMatchObject({ verdict: "unknown", found });
   });
 });
