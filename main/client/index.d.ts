@@ -747,6 +747,7 @@ export type CommandParams = {
   "answers.lose": {
     callers?: "clients" | "nodes" | undefined;
     after?: string | undefined;
+    writes?: string[] | undefined;
     share?: number | undefined;
     times?: number | undefined;
     as?: "reset" | "timeout" | undefined;

@@ -435,6 +435,7 @@ export const labEvents = {
     to: optional(text),
     callers: optional(text),
     after: optional(text),
+    writes: optional(texts),
     share: optional(number),
     times: optional(number),
     as: optional(text),

@@ -1,6 +1,7 @@
 /** The faults of real servers' connections: a reset, and the loss of the answer to a request that was carried out. */
 import { z } from "zod";
 import { label, nodeId, share } from "../text/settings/terms.ts";
+import { listed } from "../text/listed.ts";
 import { plural } from "../text/phrases.ts";
 import type { Path, Problem } from "../text/settings/problem.ts";
 import type { DetailOf } from "../events/typed.ts";
@@ -22,6 +23,13 @@ export const answerLossSchema = z.strictObject({
     .optional()
     .describe(
       'Words in the request, such as "COMMIT" or "POST /pay|POST /book". By default any request that writes.',
+    ),
+  writes: z
+    .array(z.string().regex(/^\s*[A-Za-z]/u, 'must begin with a verb, as in "INSERT INTO refunds"'))
+    .min(1)
+    .optional()
+    .describe(
+      'Limits the fault to these writes, each named by verb and target: "INSERT INTO refunds", "INCR balance:*" or "POST /accounts/*/pay". "A; B" is a transaction with both.',
     ),
   share: share
     .optional()
@@ -46,10 +54,18 @@ export type AnswerLoss = Omit<z.infer<typeof answerLossSchema>, "from" | "to"> &
 };
 
 /** A recording may have any text in these fields. */
-type RecordedLoss = { readonly [Field in "from" | "to" | "callers" | "after"]?: string | undefined } & Pick<
-  AnswerLoss,
-  "share" | "times"
->;
+export type RecordedLoss = Pick<AnswerLoss, "share" | "times"> & {
+  readonly [Field in "from" | "to" | "callers" | "after"]?: string | undefined;
+} & { readonly writes?: readonly string[] | undefined };
+
+const writesNamedMax = 3;
+
+function requestsText({ after, writes }: RecordedLoss): string {
+  if (writes === undefined) return after ?? "a write";
+  const more = writes.length - writesNamedMax;
+  const named = listed([...writes.slice(0, writesNamedMax), ...(more > 0 ? [`${more} more`] : [])], "or");
+  return after === undefined ? named : `${after} (${named})`;
+}
 
 function callersText({ from, callers }: RecordedLoss): string {
   if (from === undefined) return callers === undefined ? "" : ` to ${callers}`;
@@ -62,12 +78,12 @@ const waysText = (loss: RecordedLoss): string =>
 
 /** "lose 30 % of the answers of db to app-1 after COMMIT". */
 export function describeAnswerLoss(loss: RecordedLoss, noun = "response"): string {
-  const { share: part = 1, times, after = "a write" } = loss;
+  const { share: part = 1, times } = loss;
   if (part === 0) return `stop losing the ${noun}s${waysText(loss)}`;
   const amount = part === 1 ? "" : `${Number((100 * part).toFixed(2))} % of `;
   const which = times === undefined ? `${noun}s` : times === 1 ? `next ${noun}` : `next ${times} ${noun}s`;
   const limit = part < 1 && times !== undefined;
-  return `lose ${amount}the ${limit ? `${noun}s` : which}${waysText(loss)} after ${after}${limit ? `, at most ${times}` : ""}`;
+  return `lose ${amount}the ${limit ? `${noun}s` : which}${waysText(loss)} after ${requestsText(loss)}${limit ? `, at most ${times}` : ""}`;
 }
 
 function problems({ from, to, callers, after }: AnswerLoss, path: Path): Problem[] {

@@ -4,7 +4,11 @@ import {
   faultEffectsOf,
   sparedWrites,
 } from "../../../shared/kinds/system/scenario/fault-figures.ts";
-import { backgroundLosses, lossesBeyondTimes } from "../../../shared/kinds/system/scenario/stray-losses.ts";
+import {
+  backgroundLosses,
+  lossesBeyondTimes,
+  missedWrites,
+} from "../../../shared/kinds/system/scenario/stray-losses.ts";
 import { quietKills, serialWrites } from "../../../shared/kinds/system/scenario/weak-load.ts";
 import { weakReplayWarnings } from "../../../shared/kinds/system/scenario/weak-replay.ts";
 import { historiesOf } from "../../../shared/scenario/workload/history.ts";
@@ -30,7 +34,9 @@ export const systemPlaying: KindPlaying = {
       sentences: effects.map(describeFaultEffect),
       warnings: [
         ...(isStormEmpty ? ["No fault took place: give the storm more time."] : []),
-        ...(holds ? backgroundLosses(record, faults) : lossesBeyondTimes(faults)),
+        ...(holds
+          ? [...backgroundLosses(record, faults), ...missedWrites(faults)]
+          : lossesBeyondTimes(faults)),
         ...weakReplayWarnings(record, verdict),
         ...spared,
         ...(hasLoadedApplication ? [...quietKills(record), ...serialWrites(history)] : []),

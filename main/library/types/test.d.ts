@@ -159,6 +159,7 @@ type ActionValues = {
     to?: string | undefined;
     callers?: "clients" | "nodes" | undefined;
     after?: string | undefined;
+    writes?: string[] | undefined;
     share?: number | undefined;
     times?: number | undefined;
     as?: "reset" | "timeout" | undefined;

@@ -12,6 +12,7 @@ import { respDecoder } from "./decoders/resp.ts";
 import { latin1, readable } from "./decoders/text.ts";
 import type { DecoderName } from "./schema.ts";
 import type { Decoder } from "./types.ts";
+import { addNames, nameOfHttpWrite, writesMatcherOf } from "./write-names.ts";
 
 /** So much of a request, and of the end of its answer, is searched as it was sent. */
 const seenBytes = 16_384;
@@ -51,7 +52,10 @@ export class Exchanges {
       this.#request === "" ? null : this.#takeRaw(latin1(bytes, Math.max(0, size - seenBytes), size));
     if (raw !== null) all.unshift(this.#decoder?.hasStopped === false ? { ...raw, effect: "none" } : raw);
     if (all.length === 0) return null;
-    return { ...all.reduce((a, b) => stronger(a, b)), words: all.map(({ words }) => words).join("\n") };
+    const writes = new Set<string>();
+    for (const each of all) addNames(writes, each.writes ?? []);
+    const words = all.map((each) => each.words).join("\n");
+    return { ...all.reduce((a, b) => stronger(a, b)), words, writes: [...writes] };
   }
 
   #takeRaw(chunk: string): Exchange | null {
@@ -70,9 +74,11 @@ function rawExchangeOf(protocol: DecoderName | undefined, request: string, answe
   const [, method, path] = /^([A-Z]{3,20}) ([^\s?]+)\S* HTTP\/1\./u.exec(request) ?? [];
   if (method === undefined) return { ...namedAs(undefined), words: request, effect: "unknown" };
   if (answer.startsWith("HTTP/1.1 101 ")) return null;
-  const pipelined = request.matchAll(/^([A-Z]{3,20}) \S+ HTTP\/1\./gmu);
-  const isWrite = pipelined.some(([, each]) => !["GET", "HEAD", "OPTIONS"].includes(each!));
-  return { name: `${method} ${readable(path!)}`, words: request, effect: isWrite ? "write" : "none" };
+  const writes = [...request.matchAll(/^([A-Z]{3,20}) (\S+) HTTP\/1\./gmu)]
+    .filter(([, each]) => !["GET", "HEAD", "OPTIONS"].includes(each!))
+    .map(([, each, target]) => nameOfHttpWrite(each!, target!));
+  const effect = writes.length > 0 ? "write" : "none";
+  return { name: `${method} ${readable(path!)}`, words: request, effect, writes };
 }
 
 const ready = "Z\0\0\0\u0005";
@@ -105,8 +111,19 @@ function ofRedis(request: string, answer: string): Exchange | null {
   return { ...namedAs(name?.toUpperCase()), words, effect: "unknown" };
 }
 
+/** `writes` narrows what `after` matches, and changes nothing else. */
+export function matcherOf(
+  after: string | undefined,
+  writes?: readonly string[],
+): (exchange: Exchange) => boolean {
+  const isAfter = afterMatcherOf(after);
+  if (writes === undefined) return isAfter;
+  const isNamed = writesMatcherOf(writes);
+  return (exchange) => isAfter(exchange) && isNamed(exchange.writes);
+}
+
 /** `after` has alternatives with | between them. Each matches whole words, in any case, and has no wildcards. */
-export function matcherOf(after: string | undefined): (exchange: Exchange) => boolean {
+function afterMatcherOf(after: string | undefined): (exchange: Exchange) => boolean {
   if (after === undefined) return ({ effect }) => effect === "write" || effect === "unknown";
   const choices = after.split("|").map((words) =>
     words

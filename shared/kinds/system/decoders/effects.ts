@@ -13,6 +13,8 @@ export interface Exchange {
   /** The text in which `after` is searched. It may have passwords, and is never recorded. */
   readonly words: string;
   readonly effect: Effect;
+  /** The names of its writes and possible writes (../write-names.ts). A pipeline has several, and a COMMIT has that of its transaction. */
+  readonly writes?: readonly string[];
   /**
    * Only for a "write" whose reply proves that it changed nothing, such as a DEL of 0 keys: "none", or "unknown" if a
    * possible write came with it. The evidence goes by this, while `times` goes by `effect`.

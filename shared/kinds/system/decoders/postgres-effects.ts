@@ -3,7 +3,9 @@
  * SELECT is also that of `WITH … INSERT`, of `SELECT … INTO`, and of a call of any function. Literals and comments are
  * searched like the rest, which can only make a read uncertain. Texts have a letter for each byte.
  */
+import { addNames, joinedNames } from "../write-names.ts";
 import { doubtsMax, type Exchange, type OnExchange, stronger } from "./effects.ts";
+import { namesOf } from "./postgres-names.ts";
 
 /** The tags of statements that change at most their own session. */
 const sessionTags =
@@ -64,6 +66,9 @@ function effectOf(name: string, tag: string, sql: string | undefined): Outcome {
 export class PostgresEffects {
   readonly #onExchange: OnExchange;
   readonly #words = new Set<string>();
+  /** The names of the open transaction's writes, and of those that this exchange has executed or committed. */
+  readonly #openWrites = new Set<string>();
+  readonly #writes = new Set<string>();
   #uncommitted: Outcome | undefined;
   #outcome: Outcome | undefined;
 
@@ -71,26 +76,42 @@ export class PostgresEffects {
     this.#onExchange = onExchange;
   }
 
-  /** `sql` is missing if the statement's whole text is not known. */
-  complete(tag: string, sql: string | undefined): void {
+  /** `sql` is missing if the whole text is not known. It may have several statements, and `tokens` gives this one. */
+  complete(tag: string, sql: string | undefined, tokens: () => readonly string[]): void {
     const name = /^[A-Z]{2,20}/u.exec(tag)?.[0] ?? "SELECT";
     if (this.#words.size < wordsMax) this.#words.add(`${sql ?? ""} ${name}`);
     let outcome: Outcome = { name, effect: "none" };
-    if (tag.endsWith(" PREPARED")) outcome = { name, effect: "write" };
-    else if (tag === "COMMIT" || tag === "PREPARE TRANSACTION") {
+    if (tag.endsWith(" PREPARED")) {
+      outcome = { name, effect: "write" };
+      addNames(this.#writes, [name]);
+    } else if (tag === "COMMIT" || tag === "PREPARE TRANSACTION") {
       outcome = { ...(this.#uncommitted ?? outcome), name };
-      this.#uncommitted = undefined;
-    } else if (tag === "ROLLBACK" && sql !== undefined && !toSavepoint.test(sql))
-      this.#uncommitted = undefined;
-    else this.#uncommitted = stronger(this.#uncommitted, effectOf(name, tag, sql));
+      addNames(this.#writes, this.#openWrites);
+      this.#endTransaction();
+    } else if (tag === "ROLLBACK" && sql !== undefined && !toSavepoint.test(sql)) this.#endTransaction();
+    else {
+      const own = effectOf(name, tag, sql);
+      this.#uncommitted = stronger(this.#uncommitted, own);
+      const names = own.effect === "none" ? [] : namesOf(name, tokens(), harmless);
+      for (const writes of [this.#openWrites, this.#writes]) addNames(writes, names);
+    }
     this.#outcome = stronger(this.#outcome, outcome);
+  }
+
+  #endTransaction(): void {
+    this.#uncommitted = undefined;
+    this.#openWrites.clear();
   }
 
   /** `isIdle`: no transaction is open any more. */
   ready(isIdle: boolean, hasFailed: boolean): void {
     if (isIdle && !hasFailed && this.#uncommitted) this.#outcome = stronger(this.#outcome, this.#uncommitted);
-    if (isIdle) this.#uncommitted = undefined;
-    if (this.#outcome) this.#onExchange({ ...this.#outcome, words: [...this.#words].join("\n") });
+    if (isIdle) this.#endTransaction();
+    // A plain query is uncertain only because of the text around it, and says nothing about the writes beside it.
+    if (this.#writes.size > 1) this.#writes.delete("SELECT");
+    const writes = joinedNames(this.#writes);
+    if (this.#outcome) this.#onExchange({ ...this.#outcome, words: [...this.#words].join("\n"), writes });
+    this.#writes.clear();
     this.#outcome = undefined;
     this.#words.clear();
   }

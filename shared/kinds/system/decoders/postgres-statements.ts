@@ -7,6 +7,7 @@ import { plural } from "../../../text/phrases.ts";
 import { cutAtPassword, hidden, hidePasswords, mentionsPassword } from "../passwords.ts";
 import type { StatementPart } from "../types.ts";
 import type { PostgresEffects } from "./postgres-effects.ts";
+import { statementsIn } from "./postgres-names.ts";
 import { FieldReader } from "./postgres-values.ts";
 import { compactCode, quoted, statementLettersMax } from "./text.ts";
 
@@ -19,6 +20,10 @@ const quotedOrParameter = new RegExp(String.raw`${quoted}|\$\$[^]*?\$\$|\$(\d+)`
 interface Prepared {
   /** As it was sent, if that is known whole. It is never recorded. */
   readonly sql?: string;
+  /** As it was sent, as far as that is known. It is never recorded. */
+  readonly start?: string;
+  /** The tokens of its statements, once they were needed. */
+  statements?: readonly (readonly string[])[];
   readonly text: string;
   /** Neither its values nor those of its answer are recorded. */
   readonly isSecret: boolean;
@@ -57,6 +62,8 @@ export class Statements {
   /** The number of the statement that has failed since the last READY, or 0 for an unknown one. */
   #failed: number | undefined;
   #count = 0;
+  /** How many statements of the running simple query have completed. */
+  #position = 0;
   #rows = "";
   /** The statement that has just completed. Its implicit commit can still fail. */
   #completed: Execution | undefined;
@@ -119,8 +126,7 @@ export class Statements {
     const fields = new FieldReader(body);
     if (name === "ERROR") this.#failed = this.running?.number ?? 0;
     if (name === "ERROR" || name === "NOTICE") return describeError(body, this.running);
-    if (name === "COMPLETE" || name === "SUSPENDED")
-      this.#effects?.complete(body.slice(0, -1), this.running?.prepared.sql);
+    if (name === "COMPLETE" || name === "SUSPENDED") this.#tellEffects(body.slice(0, -1));
     if (name === "COMPLETE" || name === "SUSPENDED" || name === "EMPTY_QUERY")
       return this.#complete(fields.string());
     if (name === "ROW") this.#takeRow(fields);
@@ -142,6 +148,7 @@ export class Statements {
     const undone = isIdle ? this.#uncommitted : [];
     this.#effects?.ready(isIdle, failed !== undefined);
     this.#isStarting = false;
+    this.#position = 0;
     this.#completed = undefined;
     this.#failed = undefined;
     this.#uncommitted = [];
@@ -151,6 +158,15 @@ export class Statements {
       ...undone.map((number) => ({ number, text: "rolled back" })),
       ...ended.flatMap(({ execution }) => (execution ? { number: execution.number, text: "skipped" } : [])),
     ].filter(({ number }) => number !== failed);
+  }
+
+  #tellEffects(tag: string): void {
+    if (this.#effects === undefined) return;
+    const prepared = this.running?.prepared;
+    const position = this.isSimpleQuery ? this.#position++ : 0;
+    this.#effects.complete(tag, prepared?.sql, () =>
+      prepared ? ((prepared.statements ??= statementsIn(prepared.start ?? ""))[position] ?? []) : [],
+    );
   }
 
   #endBatch(): Pending[] {
@@ -250,6 +266,10 @@ const secretStatement = (text: string): Prepared => ({ text, isSecret: true, par
 
 function parse(fields: FieldReader): Prepared {
   const text = fields.string();
+  return { ...preparedOf(text, fields), start: text };
+}
+
+function preparedOf(text: string, fields: FieldReader): Prepared {
   if (mentionsPassword(text) || /crypt ?\(/iu.test(text))
     return { ...secretStatement("a statement with a password"), ...(!fields.isPastEnd && { sql: text }) };
   const shown = hidePasswords(compactCode(text));

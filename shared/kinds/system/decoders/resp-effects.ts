@@ -1,5 +1,6 @@
 /** Tells what the commands of one connection to Redis have changed. */
 import type { Decoded } from "../types.ts";
+import { addNames, joinedNames, nameOfKeyWrite } from "../write-names.ts";
 import { namedAs, type Effects, type Exchange, type OnExchange, stronger } from "./effects.ts";
 
 /** Those with the flag `readonly` in the answer to COMMAND. */
@@ -86,10 +87,19 @@ function effectOf({ name, isHeartbeat, first, statement }: Command, reply: Value
   return { effect: "unknown", doubts: [script.test(name) ? `${name} ${first}` : name] };
 }
 
+/** A client sends a script by its hash or whole, as the server needs it, so both have one name. */
+function writesOf({ name, isHeartbeat, first = "" }: Command): string[] {
+  if (isHeartbeat || harmless.has(name) || name === "EXEC") return [];
+  if (name === "FCALL" && /^\w{1,64}$/u.test(first)) return [`${name} ${first}`];
+  if (writeCommands.has(name)) return [nameOfKeyWrite(name, first)];
+  return [name === "EVALSHA" ? "EVAL" : name];
+}
+
 /** The commands since MULTI. */
 class Transaction {
   /** Of the command that is most surely a write. */
   exchange: Exchange | undefined;
+  readonly writes = new Set<string>();
   /** By position: the commands whose effect only the answer to EXEC tells. */
   readonly #pops = new Map<number, Command>();
   /** The positions of the counting commands. They have changed nothing until their results say otherwise. */
@@ -106,6 +116,7 @@ class Transaction {
       ...(isPop && { effect: "none" }),
       ...(isCounting && { actualEffect: "none" }),
     });
+    addNames(this.writes, exchange.writes ?? []);
     this.#length += 1;
   }
 
@@ -121,6 +132,7 @@ class Transaction {
 const exchangeOf = (command: Command | undefined, reply: Value): Exchange => ({
   ...namedAs(command?.name),
   words: command?.statement?.text ?? "",
+  writes: command ? writesOf(command) : [],
   ...(command ? effectOf(command, reply) : { effect: "unknown" }),
 });
 
@@ -143,13 +155,14 @@ export class RespEffects {
     let exchange = exchangeOf(command, reply);
     const { name, words } = exchange;
     if (codeOf(reply) === "QUEUED") return this.#transaction.queue(command, exchange);
-    if (name === "EXEC") exchange = { name, effect: "none", ...this.#transaction.exchange, words };
+    const writes = name === "EXEC" ? joinedNames(this.#transaction.writes) : (exchange.writes ?? []);
+    if (name === "EXEC") exchange = { name, effect: "none", ...this.#transaction.exchange, words, writes };
     if (name === "MULTI" && !isError(reply)) this.#transaction = new Transaction();
     const isRefused = isError(reply) && (!script.test(name) || notStarted.test(codeOf(reply)));
     const isAborted = name === "EXEC" && isNil(reply);
     this.#onExchange(
       isRefused || isAborted
-        ? { name: exchange.name, words, effect: isRefused ? "refused" : "none" }
+        ? { name: exchange.name, words, writes, effect: isRefused ? "refused" : "none" }
         : exchange,
     );
   }

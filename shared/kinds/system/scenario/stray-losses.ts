@@ -1,9 +1,10 @@
 /** Stray losses: warnings that `lose-answers` has lost other answers than its author probably meant. */
 import type { RecordedEvent } from "../../../events/event.ts";
 import { detailOf } from "../../../events/typed.ts";
-import { listed } from "../../../text/listed.ts";
+import { listed, quotedList } from "../../../text/listed.ts";
 import { type FaultCase, isOfPossibleWrite, type RecordedRun, startOf } from "../../../trace/faults/cases.ts";
 import { lostRequestOf } from "../../../trace/faults/hits.ts";
+import { writesMatcherOf } from "../write-names.ts";
 
 const requestsNamedMax = 3;
 
@@ -30,6 +31,18 @@ export function lossesBeyondTimes(faults: readonly FaultCase[]): string[] {
   return [...new Set(warnings)];
 }
 
+/** For a pass: a fault that leaves nothing to chance has hit only some of its `writes`, and the bug may need the others. */
+export function missedWrites(faults: readonly FaultCase[]): string[] {
+  const warnings = faults.flatMap(({ name, event, lost = [] }) => {
+    const { writes = [], share = 1 } = detailOf(event, "lose-answers");
+    const hit = lost.flatMap((each) => detailOf(each, "answer-lost").writes ?? []);
+    const missed = writes.filter((write) => !writesMatcherOf([write])(hit));
+    if (share < 1 || lost.length === 0 || missed.length === 0) return [];
+    return `The fault "${name}" lost no response to ${quotedList(missed)}: remove the other "writes", raise "times", or hunt again.`;
+  });
+  return [...new Set(warnings)];
+}
+
 /**
  * For a pass: every write that lost its answer came between the operations. That still counts as a hit, because the
  * write may be a worker's that finishes an operation. But it may as well be a timer's, and the lab cannot tell which.
@@ -37,7 +50,8 @@ export function lossesBeyondTimes(faults: readonly FaultCase[]): string[] {
 export function backgroundLosses(record: RecordedRun, faults: readonly FaultCase[]): string[] {
   const start = startOf(record);
   const hits = faults.filter((fault) => fault.hits.lostAnswers && fault.impact === "hit");
-  if (hits.some(({ event }) => detailOf(event, "lose-answers").after !== undefined)) return [];
+  const losses = hits.map(({ event }) => detailOf(event, "lose-answers"));
+  if (losses.some((loss) => (loss.after ?? loss.writes) !== undefined)) return [];
   const writes = hits.flatMap(({ lost = [] }) => lost.filter(isOfKnownWrite));
   const meetsOperation = ({ at }: RecordedEvent) =>
     record.calls.some(

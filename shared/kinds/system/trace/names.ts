@@ -54,7 +54,8 @@ export const systemEvents = {
    * On the lane of the node that has responded to `request`: the lab has dropped the response. `loss` is the id of the
    * lab's "lose-answers". `caller` is the node that had dialled, or with `ofClient` the client's location. `effect`:
    * whether the request has changed something for good. `actualEffect`: only for a "write" whose reply proves that it
-   * changed nothing, such as a DEL of 0 keys. It is "unknown" if a possible write came with it.
+   * changed nothing, such as a DEL of 0 keys. It is "unknown" if a possible write came with it. `writes`: its writes,
+   * as "lose-answers" names them. `isLater`: it was lost only because an earlier response on its connection was.
    */
   "answer-lost": {
     loss: number,
@@ -64,6 +65,8 @@ export const systemEvents = {
     isUnnamed: mark,
     effect: optional(oneOf("write", "none", "refused", "unknown")),
     actualEffect: optional(oneOf("none", "unknown")),
+    writes: optional(list(text)),
+    isLater: mark,
     as: text,
     caller: optional(text),
     ofClient: mark,

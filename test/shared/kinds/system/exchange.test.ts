@@ -1,29 +1,9 @@
 import { expect, it } from "vitest";
-import { Exchanges, matcherOf } from "../../../../shared/kinds/system/exchange.ts";
+import { matcherOf } from "../../../../shared/kinds/system/exchange.ts";
 import type { Detail } from "../../../../shared/events/event.ts";
 import { lostRequestOf } from "../../../../shared/trace/faults/hits.ts";
 import { TraceBuilder } from "../../trace/events.ts";
-
-function connect(protocol?: "postgres" | "resp") {
-  const exchanges = new Exchanges(protocol);
-  const ask = (request: string, answer: string, isWatched = true) => {
-    exchanges.takeRequest(Buffer.from(request, "latin1"), request.length, isWatched);
-    return exchanges.takeAnswer(Buffer.from(answer, "latin1"), answer.length, isWatched);
-  };
-  if (protocol === "postgres")
-    expect(ask(frame("", "\0\u0003\0\0\0"), frame("R", "\0\0\0\0") + frame("Z", "I"))).toBeNull();
-  return ask;
-}
-
-const frame = (type: string, body: string) => `${type}\0\0\0${String.fromCodePoint(4 + body.length)}${body}`;
-const sql = (statement: string, tag: string, state: string, ask = connect("postgres")) =>
-  ask(frame("Q", `${statement}\0`), frame("C", `${tag}\0`) + frame("Z", state));
-const redis = (words: string[], answer = "+OK\r\n") =>
-  connect("resp")(
-    `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join("")}`,
-    answer,
-  );
-const http = (line: string, status = 200) => connect()(`${line} HTTP/1.1\r\n\r\n`, `HTTP/1.1 ${status} X`);
+import { connect, frame, http, redis, sql } from "./connection.ts";
 
 it("takes only what has changed something for good as a write", () => {
   const all = [

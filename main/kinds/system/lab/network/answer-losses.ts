@@ -46,7 +46,7 @@ export class AnswerLosses {
     this.#all.push({
       ...loss,
       id,
-      matches: matcherOf(loss.after),
+      matches: matcherOf(loss.after, loss.writes),
       left,
       refusalsLeft: left,
       doubtsTaken: new Map(),
@@ -81,7 +81,8 @@ export class AnswerLosses {
     { id, as = "reset" }: LossInForce,
     caller: Party,
     { server, port }: Target,
-    { name, isUnnamed, effect, actualEffect }: Exchange,
+    { name, isUnnamed, effect, actualEffect, writes = [] }: Exchange,
+    isLater: boolean,
   ): void {
     const location = this.#links.locationOf(caller);
     this.#onLost(server.node, {
@@ -91,6 +92,8 @@ export class AnswerLosses {
       ...(isUnnamed && { isUnnamed }),
       effect,
       ...(actualEffect && { actualEffect }),
+      ...(writes.length > 0 && { writes: [...writes] }),
+      ...(isLater && { isLater }),
       as,
       ...(location !== null && { caller: location }),
       ...(isClient(caller) && { ofClient: true }),

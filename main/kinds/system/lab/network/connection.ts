@@ -96,10 +96,11 @@ export class Connection {
     if (isSafe) this.back.take(bytes, size);
     const exchange = this.#exchanges.takeAnswer(bytes, size, losses.isActive);
     if (isSafe) return;
-    if (exchange !== null && this.loss === undefined) this.#offerToLosses(exchange);
+    const isLater = this.loss !== undefined;
+    if (exchange !== null && !isLater) this.#offerToLosses(exchange);
     if (this.loss === undefined) return this.back.take(bytes, size);
     this.back.discard(bytes, size, "answer");
-    if (exchange !== null) losses.report(this.loss, this.#caller, this.#target, exchange);
+    if (exchange !== null) losses.report(this.loss, this.#caller, this.#target, exchange, isLater);
   };
 
   #offerToLosses(exchange: Exchange): void {

@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import {
   backgroundLosses,
   lossesBeyondTimes,
+  missedWrites,
 } from "../../../../../shared/kinds/system/scenario/stray-losses.ts";
 import type { Detail } from "../../../../../shared/events/event.ts";
 import { faultsIn } from "../../../../../shared/trace/faults/cases.ts";
@@ -14,7 +15,7 @@ function played(loss: Detail, ...answers: string[]) {
   const calls = answers.flatMap((answer) => {
     const [request, effect, mark] = answer.split(" ") as [string, string, string?];
     run.idle(100);
-    const { at } = run.local("B", "answer-lost", { loss: 1, request, effect });
+    const { at } = run.local("B", "answer-lost", { loss: 1, request, effect, writes: [request] });
     return mark === undefined ? [] : { invoked: 0, returned: 1, invokedAt: at - 5, returnedAt: at + 5 };
   });
   const record = { events: run.events, calls, span: { from: 0, to: Infinity } };
@@ -43,9 +44,22 @@ it.each<[Detail, string[], number]>([
   [{}, ["EVAL unknown during", "DEL write"], 1],
   [{}, ["DEL write", "INCR write during"], 0],
   [{ after: "DEL" }, ["DEL write"], 0],
+  [{ writes: ["DEL"] }, ["DEL write"], 0],
   [{}, ["EVAL unknown"], 0],
 ])("under %j with the lost answers %j, warns %i times of background work", (loss, answers, count) => {
   const { record, faults } = played(loss, ...answers);
   const warning = expect.stringMatching(/^No operation was in flight when DEL lost its response/);
   expect(backgroundLosses(record, faults)).toEqual(Array(count).fill(warning));
 });
+
+it.each<[Detail, string[], number]>([
+  [{ times: 2 }, ["DEL write", "DEL write"], 1],
+  [{ times: 2 }, ["DEL write", "INCR write"], 0],
+  [{ share: 0.5 }, ["DEL write"], 0],
+])(
+  "under %j with the lost answers %j, warns %i times of a named write that was missed",
+  (loss, answers, count) => {
+    const { faults } = played({ ...loss, writes: ["DEL", "INCR"] }, ...answers);
+    expect(missedWrites(faults)).toEqual(Array(count).fill(expect.stringContaining('no response to "INCR"')));
+  },
+);

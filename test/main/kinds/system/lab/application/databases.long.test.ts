@@ -15,9 +15,9 @@ for (const [database, system, after, request] of [
     `puts the lab between an application and ${system}`,
     async () => {
       await using cluster = await SystemCluster.start(applicationOn(database), { isRun: true });
-      await expectDoneButUnanswered(cluster, { callers: "nodes", after }, 1, {
+      await expectDoneButUnanswered(cluster, { callers: "nodes", after, writes: [request] }, 1, {
         node: "db",
-        detail: { request },
+        detail: { request, writes: [request] },
       });
       await expectCutsToReach(cluster);
       await cluster.backend.view("db");

@@ -27,13 +27,18 @@ describe.skipIf(isServerMissing("postgres"))("an application in front of Postgre
   });
 
   it.each([
-    [10, { to: "db" }, "db", { request: "COMMIT", caller: "app-1", as: "reset" }],
+    [
+      10,
+      { to: "db" },
+      "db",
+      { request: "COMMIT", writes: ["INSERT INTO numbers"], caller: "app-1", as: "reset" },
+    ],
     [20, { from: "app-1", after: "commit", as: "timeout" }, "db", { request: "COMMIT", as: "timeout" }],
     [
       30,
       { to: "app-1", after: "POST /numbers", times: 1 },
       "app-1",
-      { request: "POST /numbers", ofClient: true },
+      { request: "POST /numbers", writes: ["POST /numbers"], ofClient: true },
     ],
   ] as const)("stores %i although the answer is lost by %o", async (value, loss, node, detail) => {
     await expectDoneButUnanswered(cluster, loss, value, { node, detail });
