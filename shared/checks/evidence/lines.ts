@@ -4,6 +4,8 @@ import { plural } from "../../text/phrases.ts";
 import type { Evidence, Tally } from "../types.ts";
 
 const namedMax = 6;
+/** So much of a row fits on one line of a terminal. */
+const faultsLettersMax = 77;
 
 /** "5 ok, 1 failed". */
 export function describeTally({ ok, failed, unknown }: Omit<Tally, "name">): string {
@@ -29,8 +31,12 @@ function ofFaults(faults: Evidence["faults"]): string {
   const idle = faults.filter(({ tested }) => tested === 0);
   // A storm may have many.
   const names = idle.filter(({ isByHand }) => isByHand === true || idle.length <= 3).map(({ name }) => name);
-  const named = names.length === 0 ? "" : `; nothing was tested by ${listed(names)}`;
-  return `${count("tested")} of ${count("times")} tested something${named}`;
+  const tested = `${count("tested")} of ${count("times")} tested something`;
+  if (names.length === 0) return tested;
+  const lead = `${tested}; nothing was tested by`;
+  const line = `${lead} ${listed(names)}`;
+  // The name of a fault is a phrase, which reads as cut off where a line ends within it.
+  return line.length <= faultsLettersMax ? line : `${lead}:\n${names.join(",\n")}`;
 }
 
 /** A label and a text for each line. `counted`: what the operations of the history are. */

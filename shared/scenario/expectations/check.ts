@@ -65,7 +65,9 @@ function circumstancesOf(
   const missing = [
     ...more,
     ...(dialect.gaps?.(history, subject).missing ?? []),
-    ...(scenario.cluster.system === undefined ? [] : misaimedFaults(subject.faults, isReplay)),
+    ...(scenario.cluster.system === undefined
+      ? []
+      : misaimedFaults(subject.faults, isReplay, scenario.planned)),
     ...neverSent(subject, type),
     ...(isCalm ? ["No fault took place: give the storm more time."] : []),
     ...(record.ending?.unready ? [`${record.ending.unready} So the final reads prove nothing.`] : []),

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { checkModel } from "../../../../shared/checks/check-model.ts";
 import { evidenceRows } from "../../../../shared/checks/evidence/lines.ts";
 import { HistoryReader } from "../../../../shared/checks/reading/read-history.ts";
+import { evidenceLines } from "../../../../shared/report/lines.ts";
 
 const limits = { states: 1e5, isTimeUp: () => false };
 
@@ -163,4 +164,15 @@ it("the evidence counts by kind, by node, and before, during and after the fault
     ["faults", "1 of 2 tested something; nothing was tested by pause"],
     ["final reads", "completed by A and B"],
   ]);
+});
+
+it("no line of the evidence ends within the name of a fault", () => {
+  const names = [
+    "lose the next response to nodes after a write",
+    "lose the next response to app after COMMIT",
+  ];
+  const faults = names.map((name) => ({ name, times: 1, tested: 0 }));
+  const rows = evidenceRows({ ...checked("register", [write, read]).evidence!, faults });
+  const lines = evidenceLines({ evidence: [rows] }, "evidence  ");
+  for (const name of names) expect(lines).toContainEqual(expect.stringContaining(name));
 });

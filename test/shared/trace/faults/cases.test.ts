@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { misaimedFaults } from "../../../../shared/scenario/expectations/idle-faults.ts";
 import { faultsIn, type RecordedRun } from "../../../../shared/trace/faults/cases.ts";
+import { scenarioOf } from "../../kinds/system/scenario/scenarios.ts";
 import { SystemRun } from "../../pictures/story/system-run.ts";
 
 const faultsOf = ({ events }: SystemRun, more: Partial<RecordedRun> = {}) =>
@@ -111,6 +112,33 @@ it.each([
   run.lab("reset", { connections: 1 });
   expect(misaimedFaults(faultsOf(run))).toEqual([]);
   expect(misaimedFaults(faultsOf(run, { isReplay: true }), true)).toHaveLength(Number(inReplay === "idle"));
+});
+
+it.each([
+  ["", "", true],
+  ["", ", awaitLoss: 10s", false],
+  [", awaitLoss: 10s", "", false],
+  [", awaitLoss: 0ms", ", awaitLoss: 10s", false],
+])(
+  "advises awaitLoss only if the file lacks it: %j beside the loss, %j in the plan",
+  (own, all, isAdvised) => {
+    const { planned } = scenarioOf(
+      `load: { for: 1s }\nplanned: { faults: [{ at: 0ms, do: { lose-answers: { times: 1 } }${own} }], until: 1s${all} }`,
+    );
+    const run = new SystemRun();
+    run.lab("lose-answers", { id: 1, times: 1 });
+    const [advice] = misaimedFaults(faultsOf(run, { isReplay: true }), true, planned);
+    expect(advice).toContain("lost no response");
+    expect(advice!.includes("awaitLoss")).toBe(isAdvised);
+  },
+);
+
+it("says what to change if the write that a loss names was never made", () => {
+  const run = new SystemRun();
+  run.lab("lose-answers", { id: 1, times: 1, writes: ["INSERT INTO refunds"] });
+  expect(misaimedFaults(faultsOf(run, { isReplay: true }), true)).toEqual([
+    expect.stringMatching(/after INSERT INTO refunds" lost no response .* name it in "writes"/),
+  ]);
 });
 
 it("demands a hit of a step's fault, and not of a storm's beside it", () => {
