@@ -11,6 +11,7 @@ import { badInput } from "../../shared/contract/errors.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import type { Seen } from "../../shared/scenario/smaller/operations.ts";
+import { readJsonFile } from "../files/json.ts";
 import { markFolder } from "../files/mark.ts";
 import { shellWord } from "../files/path.ts";
 import { fullPathsOf } from "../scenario/relative-paths.ts";
@@ -20,6 +21,7 @@ import { makeDirectory } from "../storage/make-directory.ts";
 import { failureOf } from "./failure.ts";
 import { failureSchema, type FoundFailure } from "./ledger-file.ts";
 import { loadOf, type Played, signsOf } from "./real-minimise.ts";
+import { whyUnjudged } from "./unjudged.ts";
 
 /** The contents of failure.json. Only the version that wrote them reads them. */
 interface FailureNotes {
@@ -36,6 +38,11 @@ const notesSchema = z.object({
   load: z.custom<readonly Seen[]>(Array.isArray).optional(),
   file: z.string().optional(),
   paths: z.array(z.string()),
+});
+
+const unjudgedSchema = z.object({
+  broken: z.string().nullable().default(null),
+  results: z.array(z.object({ verdict: z.string(), found: z.string() })),
 });
 
 export interface FailedRun extends FailureNotes {
@@ -73,10 +80,13 @@ export function violatedRunIn(folder: string, verb: string): RunFacts {
     );
   if (facts.verdict === "holds")
     throw badInput(`The run in ${folder} met all expectations, so it has no failure to ${verb}.`);
-  if (facts.verdict === "unknown")
+  if (facts.verdict === "unknown") {
+    const verdict = readJsonFile(join(folder, runFiles.verdict), unjudgedSchema);
+    const why = (verdict && whyUnjudged(verdict)) || `Its ${runFiles.verdict} says why.`;
     throw badInput(
-      `The run in ${folder} was interrupted or could not be judged, so it has no failure to ${verb}. Its ${runFiles.verdict} says why.`,
+      `The run in ${folder} was interrupted or could not be judged, so it has no failure to ${verb}. ${why}`,
     );
+  }
   return facts;
 }
 

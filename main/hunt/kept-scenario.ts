@@ -23,7 +23,7 @@ import { codeFlag } from "./describe-gap.ts";
 import { violatedRunIn } from "./failed-run.ts";
 import { LedgerProblem, readLedger, type SmallestPlan } from "./ledger-file.ts";
 
-type FailureRate = Pick<SmallestPlan, "runs" | "failed">;
+type FailureRate = Pick<SmallestPlan, "runs" | "failed" | "unjudged" | "unjudgedReasons">;
 
 export interface KeptScenario {
   readonly text: string;
@@ -33,6 +33,8 @@ export interface KeptScenario {
   readonly rate: FailureRate | null;
   /** The full paths of all that it names. */
   readonly paths: readonly string[];
+  /** Of the faults that could not be aimed at what they hit. */
+  readonly faultWarnings: readonly string[];
 }
 
 const nameMax = 100;
@@ -66,13 +68,16 @@ export function keptScenario(folder: string, file: string, algorithm: string | u
       `${played} was changed after the run, so it may not fail. Play it, and keep that run: lightcone ${commandFor(run)} ${shellWord(played)} --seed ${run.seed}${codeFlag(read.scenario)}`,
     );
   const { rarePaths = takesRarePaths(read.scenario), seed } = run;
-  const { planned, cluster } = read.scenario;
+  const dialect = dialectOf(read.scenario.cluster);
+  const aimed = dialect.aimedFaults?.(read.scenario, eventsOfRun(folder));
+  const { planned, steps } = aimed ?? read.scenario;
   const rate = failureRateOf(folder, seed);
   const scenario: Scenario = {
     ...read.scenario,
     ...titleOf(read.scenario, run, folder, rate),
     seed,
-    ...(planned && { planned: dialectOf(cluster).keptPlan?.(planned, eventsOfRun(folder)) ?? planned }),
+    steps,
+    ...(planned && { planned: dialect.keptPlan?.(planned, eventsOfRun(folder)) ?? planned }),
     ...(rarePaths !== takesRarePaths(read.scenario) && { rarePaths }),
     cluster: withAlgorithm(read.scenario.cluster, algorithm, folder),
   };
@@ -91,6 +96,7 @@ export function keptScenario(folder: string, file: string, algorithm: string | u
     run,
     rate,
     paths: fullPathsOf(located),
+    faultWarnings: aimed?.warnings ?? [],
   };
 }
 
@@ -101,7 +107,7 @@ function* eventsOfRun(folder: string): Iterable<RecordedEvent> {
     session = SessionFile.open(join(folder, runFiles.session), false);
     for (const page of session.pages()) yield* page;
   } catch {
-    // Every loss of the plan then waits.
+    // Every loss of the plan then waits, and gets a warning.
   } finally {
     session?.close();
   }
@@ -112,15 +118,15 @@ function failureRateOf(folder: string, seed: number): FailureRate | null {
   try {
     const smallest = readLedger(dirname(resolve(folder)))?.minimised.get(seed);
     if (smallest?.folder !== resolve(folder) || !smallest.real?.runs) return null;
-    return { runs: smallest.real.runs, failed: smallest.real.failed };
+    return smallest.real;
   } catch (error) {
     if (error instanceof LedgerProblem) return null;
     throw error;
   }
 }
 
-export const describeRate = ({ runs, failed }: FailureRate): string =>
-  `failed in ${failed} of ${plural(runs, "new run")} of the hunt`;
+export const describeRate = ({ runs, failed, unjudged }: FailureRate): string =>
+  `failed in ${failed} of ${plural(runs, "new run")} of the hunt${unjudged > 0 ? ` (${unjudged} had no verdict)` : ""}`;
 
 function rateSentence({ world }: RunFacts, rate: FailureRate | null): string {
   if (rate === null) return world === "real" ? " Real runs differ, so it may not fail every time." : "";

@@ -99,6 +99,10 @@ export type FinishedBatch = Readonly<z.infer<typeof batchSchema>>;
 export const untestedIn = (batches: readonly FinishedBatch[]): number =>
   batches.reduce((sum, { untested = 0 }) => sum + untested, 0);
 
+const unjudgedReasonSchema = z.object({ reason: z.string(), runs: whole });
+/** Why so many runs had no verdict. */
+export type UnjudgedReason = Readonly<z.infer<typeof unjudgedReasonSchema>>;
+
 const smallestPlanSchema = z.object({
   /** Which of the seed's faults it has, and which milliseconds and operations of the load: see `Reduction`. */
   cut: z.object({
@@ -121,6 +125,10 @@ const smallestPlanSchema = z.object({
   failed: whole,
   failedOtherwise: whole,
   unjudged: whole,
+  /** Why those had no verdict. Ledgers of earlier releases do not say. */
+  unjudgedReasons: z.array(unjudgedReasonSchema).optional(),
+  /** The same for the runs of the search, and of other plans. */
+  otherUnjudgedReasons: z.array(unjudgedReasonSchema).optional(),
   /** Number of new runs of other plans, which did not fail more often. */
   otherRuns: whole.optional(),
   /** True when fewer runs were made than wanted. */

@@ -49,7 +49,12 @@ export interface RealHuntOptions extends CommonOptions, Pick<HuntOptions, "minim
   keepOf?(run: { seed: number; folder: string }): string | null;
   /** What the run of this seed, or of a smaller plan of it, does now. */
   onPhase(seed: number, words: string): void;
-  onTrial(seed: number, trial: Trial, outcome: TrialOutcome, ms: number): void;
+  onTrial(
+    seed: number,
+    trial: Trial,
+    outcome: TrialOutcome,
+    result: Pick<RealRunResult, "verdict" | "ms">,
+  ): void;
   onRun(seed: number, result: Pick<RealRunResult, "verdict" | "ms">, progress: HuntProgress): void;
 }
 
@@ -244,7 +249,7 @@ class RealHunt {
         // To count only those runs that have failed before the signal would raise the rate.
         return signal.aborted && result?.verdict.broken !== null ? null : result;
       },
-      onTrial: (trial, outcome, ms) => this.#options.onTrial(seed, trial, outcome, ms),
+      onTrial: (trial, outcome, result) => this.#options.onTrial(seed, trial, outcome, result),
     });
     this.#recordSmallest(failure, small);
   }

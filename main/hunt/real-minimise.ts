@@ -19,7 +19,8 @@ import { showsFailure } from "../../shared/scenario/verdict-events.ts";
 import type { RealRunResult } from "../scenario/real-run.ts";
 import { wayOf } from "./failure.ts";
 import { firstSentenceMasked } from "./groups.ts";
-import type { FoundFailure, RealSigns, SmallestPlan } from "./ledger-file.ts";
+import type { FoundFailure, RealSigns, SmallestPlan, UnjudgedReason } from "./ledger-file.ts";
+import { whyUnjudged, withReasons } from "./unjudged.ts";
 
 export type Played = Pick<RealRunResult, "verdict" | "record" | "ms">;
 
@@ -47,7 +48,7 @@ export interface RealMinimiseOptions<Result extends Played> {
   timeLeftMs(): number;
   /** Null when the hunt has ended, before or during the run. */
   play(scenario: Scenario): Promise<Result | null>;
-  onTrial(trial: Trial, outcome: TrialOutcome, ms: number): void;
+  onTrial(trial: Trial, outcome: TrialOutcome, result: Result): void;
 }
 
 export interface RealMinimised<Result> {
@@ -61,6 +62,7 @@ export interface RealMinimised<Result> {
 const measuredMax = 5;
 /** Under the constant delay, an operation may take this share of its time-out. A mended system may be slower. */
 const slowestShare = 2 / 3;
+const tooSlow = "The delay that the hunt added brought an operation close to its timeout.";
 
 type Rate = Pick<SmallestPlan, "runs" | "failed" | "failedOtherwise" | "unjudged">;
 const unmeasured: Rate = { runs: 0, failed: 0, failedOtherwise: 0, unjudged: 0 };
@@ -128,6 +130,7 @@ export const minimiseReal = <Result extends Played>(
 interface Measured<Result> extends Contender {
   hasFailed: boolean;
   rate: Rate;
+  unjudgedReasons: readonly UnjudgedReason[];
   /** One of its runs that has failed. */
   run: Result | null;
 }
@@ -143,6 +146,8 @@ class RealMinimiser<Result extends Played> {
   /** The load of the smallest one's failed run. */
   #load: readonly Seen[] | undefined;
   #tried: number;
+  /** Of the search, and of the plans that an earlier process has left. */
+  #otherReasons: readonly UnjudgedReason[];
 
   constructor(options: RealMinimiseOptions<Result>) {
     const { scenario, failure, earlier, budget } = options;
@@ -158,14 +163,22 @@ class RealMinimiser<Result extends Played> {
     this.#load = earlier?.cut.operations === undefined ? options.load : undefined;
     const { runs, failed, failedOtherwise, unjudged } = earlier ?? unmeasured;
     const rate = { runs, failed, failedOtherwise, unjudged };
-    this.#found = [{ cut: earlier?.cut ?? whole, hasFailed: true, rate, run: null }];
+    const unjudgedReasons = earlier?.unjudgedReasons ?? [];
+    this.#otherReasons = earlier?.otherUnjudgedReasons ?? [];
+    this.#found = [{ cut: earlier?.cut ?? whole, hasFailed: true, rate, unjudgedReasons, run: null }];
   }
 
   async run(): Promise<RealMinimised<Result>> {
     const searchEnd = await this.#search();
     const contenders = this.#contenders();
     const isCutShort = !(await this.#measure(contenders));
-    const { cut, rate, run } = leaderOf(contenders);
+    const leader = leaderOf(contenders);
+    const { cut, rate, unjudgedReasons, run } = leader;
+    const others = [...new Set([...this.#found, ...contenders])].filter((each) => each !== leader);
+    const otherUnjudgedReasons = withReasons(
+      this.#otherReasons,
+      ...others.map((each) => each.unjudgedReasons),
+    );
     const otherRuns = this.#runsOf(contenders) - rate.runs;
     return {
       plan: {
@@ -174,6 +187,8 @@ class RealMinimiser<Result extends Played> {
         tried: this.#tried,
         searchEnd,
         ...rate,
+        ...(unjudgedReasons.length > 0 && { unjudgedReasons: [...unjudgedReasons] }),
+        ...(otherUnjudgedReasons.length > 0 && { otherUnjudgedReasons }),
         ...(otherRuns > 0 && { otherRuns }),
         isCutShort,
       },
@@ -206,10 +221,14 @@ class RealMinimiser<Result extends Played> {
       if (played === null) return "stopped";
       this.#tried += 1;
       const { outcome, result } = played;
+      if (outcome === "unknown")
+        this.#otherReasons = withReasons(this.#otherReasons, [
+          { reason: whyUnjudged(result.verdict), runs: 1 },
+        ]);
       const isTaken = !this.#refusesDelay(cut, result) && outcome === "same";
       const sighting = isTaken ? this.#sightingIn(result, cut) : null;
       if (sighting !== null) {
-        this.#found.push({ cut, hasFailed: true, rate: unmeasured, run: result });
+        this.#found.push({ cut, hasFailed: true, rate: unmeasured, unjudgedReasons: [], run: result });
         [this.#load, runMs] = [sighting.load, result.ms];
       }
       next = search.next(sighting);
@@ -253,7 +272,13 @@ class RealMinimiser<Result extends Played> {
     const cuts = found.map(({ cut }) => cut);
     return rivalsOf(this.#searched, cuts, this.#load ?? []).map(
       (cut) =>
-        found.find((each) => each.cut === cut) ?? { cut, hasFailed: false, rate: unmeasured, run: null },
+        found.find((each) => each.cut === cut) ?? {
+          cut,
+          hasFailed: false,
+          rate: unmeasured,
+          unjudgedReasons: [],
+          run: null,
+        },
     );
   }
 
@@ -282,6 +307,10 @@ class RealMinimiser<Result extends Played> {
         if (played === null) return void (isOver = true);
         const isRefused = !next.hasFailed && this.#refusesDelay(next.cut, played.result);
         next.rate = counted(next.rate, isRefused ? "unknown" : played.outcome);
+        if (isRefused || played.outcome === "unknown") {
+          const reason = played.outcome === "unknown" ? whyUnjudged(played.result.verdict) : tooSlow;
+          next.unjudgedReasons = withReasons(next.unjudgedReasons, [{ reason, runs: 1 }]);
+        }
         runMs = Math.max(1, played.result.ms);
         if (played.outcome === "same" && !isRefused)
           [next.hasFailed, next.run] = [true, next.run ?? played.result];
@@ -305,7 +334,7 @@ class RealMinimiser<Result extends Played> {
         (real.rule === undefined ? wayOrSentence(each) === real.way : ruleOf(each) === real.rule),
     );
     const outcome = verdict !== "violated" ? verdict : isSame ? "same" : "other";
-    this.#options.onTrial(trial, outcome, result.ms);
+    this.#options.onTrial(trial, outcome, result);
     return { outcome, result };
   }
 }

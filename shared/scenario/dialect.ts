@@ -28,6 +28,11 @@ import type { LoadWriter } from "./workload/planned-load.ts";
 
 type Cluster = Scenario["cluster"];
 
+export interface AimedFaults extends Pick<Scenario, "planned" | "steps"> {
+  /** Of the faults that could not be aimed. */
+  readonly warnings: readonly string[];
+}
+
 export interface Dialect extends Judging {
   /** Replaces the schema's defaults, where the `source` of the file says nothing. */
   withDefaults?(scenario: Scenario, source: ScenarioSource): Scenario;
@@ -55,6 +60,8 @@ export interface Dialect extends Judging {
   awaitedFaults?(scenario: Scenario, run: RunActivity): AwaitedFault[];
   /** The plan of a failed run, as it is kept for a test. `events` are those of that run. */
   keptPlan?(plan: Plan, events: Iterable<RecordedEvent>): Plan;
+  /** Aims the faults of a failed run at what they hit in it, for a test. */
+  aimedFaults?(scenario: Scenario, events: Iterable<RecordedEvent>): AimedFaults;
   /** The time after each step that does not set one, and after the last. By default, none. */
   stepGapMs?(scenario: Scenario): TimeMs;
 

@@ -22,7 +22,7 @@ import { findLedgers } from "../../hunt/merged-folder.ts";
 import { print, printJson } from "../../terminal/print.ts";
 import { refusing } from "../refuse.ts";
 import { realBudget } from "./real.ts";
-import { flakyWarnings } from "./smallest.ts";
+import { briefReason, flakyWarnings, unjudgedTexts } from "./smallest.ts";
 
 interface KeepFlags {
   readonly algorithm?: string;
@@ -60,11 +60,12 @@ function keep(typed: string, file: string, flags: KeepFlags, version: string): v
     warningsOf(kept, file, version),
   ];
   const [rate, improve] = [kept.rate, improveCommandOf(kept, folder)];
-  if (flags.json) return printJson({ file, folder, run, test, warnings, rate, improve });
+  if (flags.json) return printJson({ file, folder, run, test, warnings, ...rateFieldsOf(kept), improve });
   print(
     `Wrote ${file}, from ${folder}.${improve === null ? " Commit it." : ""}`,
     ...kept.paths.map((path) => `uses:     ${relative(".", path)}`),
     ...(rate === null ? [] : [`rate:     ${describeRate(rate)}`]),
+    ...(rate === null ? [] : unjudgedTexts(rate).map((text) => `          ${text}`)),
     ...warnings.map((text) => `warning:  ${text}`),
     ...(improve === null ? [] : [`improve:  ${improve}`]),
     `run:      ${run}`,
@@ -72,15 +73,23 @@ function keep(typed: string, file: string, flags: KeepFlags, version: string): v
   );
 }
 
+const rateFieldsOf = ({ rate }: KeptScenario): object => ({
+  rate: rate && { runs: rate.runs, failed: rate.failed },
+  unjudged: rate && { runs: rate.unjudged, reasons: rate.unjudgedReasons ?? [] },
+});
+
 /** The folder of its smallest run, or else of its first. */
 function onlyFailureIn(hunt: string): string {
-  const folders = mergeLedgers(findLedgers([hunt]))
-    .groups.filter(({ example }) => example.verdict === "violated")
+  const { groups } = mergeLedgers(findLedgers([hunt]));
+  const folders = groups
+    .filter(({ example }) => example.verdict === "violated")
     .flatMap(({ minimised, kept }) => minimised?.folder ?? kept ?? []);
   if (folders.length === 1) return folders[0]!;
+  const unjudged = groups.find(({ example }) => example.verdict === "unknown")?.example;
+  const why = unjudged ? ` Seed ${unjudged.seed} had no verdict: ${briefReason(unjudged.found)}` : "";
   throw badInput(
     folders.length === 0
-      ? `The hunt in ${hunt} has no violated run to keep.`
+      ? `The hunt in ${hunt} has no violated run to keep.${why}`
       : `The hunt in ${hunt} has several failures: name one of ${folders.join(", ")}.`,
   );
 }
@@ -120,13 +129,15 @@ function testLineOf({ run, scenario }: KeptScenario, file: string): string {
   return `await verifyScenario(${path}${options.length > 0 ? `, { ${options.join(", ")} }` : ""});`;
 }
 
-function warningsOf({ run, scenario, paths, rate }: KeptScenario, file: string, version: string): string[] {
+function warningsOf(kept: KeptScenario, file: string, version: string): string[] {
+  const { run, scenario, paths, rate, faultWarnings } = kept;
   const project = projectOf(dirname(resolve(file)));
   return [
     ...flakyWarnings(rate ?? undefined),
     rate === null &&
       isOnlyReal(scenario.cluster) &&
       "How often this plan fails was not measured, so as a test it may miss the bug.",
+    ...faultWarnings,
     ...paths
       .filter((path) => !isWithin(project, path))
       .map(

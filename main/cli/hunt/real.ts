@@ -10,10 +10,12 @@ import type { HuntProgress } from "../../hunt/hunt.ts";
 import { type MinimisedFailure, runFolderName } from "../../hunt/ledger-file.ts";
 import { realHunt, type RealHuntOptions } from "../../hunt/real-hunt.ts";
 import type { Trial, TrialOutcome } from "../../hunt/real-minimise.ts";
+import { whyUnjudged } from "../../hunt/unjudged.ts";
+import type { RealRunResult } from "../../scenario/real-run.ts";
 import { readExplanation } from "../../scenario/run-explanation.ts";
 import { runFiles } from "../../scenario/run-file-names.ts";
 import { StatusLine, tell } from "../../terminal/print.ts";
-import { cutText } from "./smallest.ts";
+import { briefReason, cutText } from "./smallest.ts";
 import { terminalColumns } from "../run/report.ts";
 
 export const realSeeds = { from: 1, to: 10 };
@@ -48,10 +50,12 @@ export async function huntWithProgress(
 ): Promise<HuntProgress> {
   const status = new StatusLine();
   const phases = new Map<number, string>();
-  const ended = (seed: number, line: string, ms: number) => {
+  const ended = (seed: number, line: string, { verdict, ms }: Pick<RealRunResult, "verdict" | "ms">) => {
     phases.delete(seed);
     status.clear();
-    if (!isQuiet) tell(`${line} (${Math.round(ms / 1_000)} s)`);
+    if (isQuiet) return;
+    tell(`${line} (${Math.round(ms / 1_000)} s)`);
+    if (verdict.verdict === "unknown") tell(`  ${briefReason(whyUnjudged(verdict))}`);
   };
   try {
     return await realHunt({
@@ -60,10 +64,10 @@ export async function huntWithProgress(
         phases.set(seed, `seed ${seed}: ${words}`);
         if (!isQuiet && status.isTerminal) status.show([...phases.values()].join("; "));
       },
-      onRun: (seed, { verdict, ms }, { done, total }) =>
-        ended(seed, `run ${done} of ${total}, seed ${seed}: ${verdict.verdict}`, ms),
-      onTrial: (seed, trial, outcome, ms) =>
-        ended(seed, `seed ${seed}, ${trialText(trial)}: ${outcomeTexts[outcome]}`, ms),
+      onRun: (seed, result, { done, total }) =>
+        ended(seed, `run ${done} of ${total}, seed ${seed}: ${result.verdict.verdict}`, result),
+      onTrial: (seed, trial, outcome, result) =>
+        ended(seed, `seed ${seed}, ${trialText(trial)}: ${outcomeTexts[outcome]}`, result),
     });
   } finally {
     status.clear();

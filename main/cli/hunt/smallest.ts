@@ -37,6 +37,24 @@ function rateText(plan: SmallestPlan): string {
     .join("; ");
 }
 
+const reasonLettersMax = 400;
+
+/** On one line. A reason may end with the output of a process. */
+export function briefReason(reason: string): string {
+  const line = reason.replaceAll(/\s+/gu, " ").trim();
+  return line.length > reasonLettersMax ? `${line.slice(0, reasonLettersMax).toWellFormed()}…` : line;
+}
+
+/** A line for each reason why new runs of the plan had no verdict. */
+export function unjudgedTexts(plan: Pick<SmallestPlan, "unjudged" | "unjudgedReasons">): string[] {
+  const { unjudged, unjudgedReasons = [] } = plan;
+  const unexplained = unjudgedReasons.reduce((left, { runs }) => left - runs, unjudged);
+  const earlier = { runs: unexplained, reason: "The version that ran the hunt did not record why." };
+  return [...unjudgedReasons, ...(unexplained > 0 ? [earlier] : [])].map(
+    ({ runs, reason }) => `${plural(runs, "run")} had no verdict: ${briefReason(reason)}`,
+  );
+}
+
 /** A warning if the plan has not failed in all of its new runs. */
 export function flakyWarnings(plan: Pick<SmallestPlan, "runs" | "failed"> | undefined): string[] {
   if (plan === undefined || plan.failed === plan.runs) return [];
@@ -58,5 +76,6 @@ export function smallestTexts(small: MinimisedFailure | null): string[] {
   return [
     `smallest plan: ${shrunkCount([before.faults, after.faults], "fault")}${load}${replayed}${delayText(real.cut)} (${search})`,
     rateText(real),
+    ...unjudgedTexts(real),
   ];
 }

@@ -83,6 +83,27 @@ it("counts only new runs, and only those that fail in the same way", async () =>
   ]);
 });
 
+it("records why runs had no verdict, also across --resume", async () => {
+  const idle = played("unknown", "No write succeeded.");
+  const ended = { ...idle, verdict: { ...idle.verdict, broken: "A did not start." } };
+  const first = await minimised([ended, idle, lost], { budget: 6 });
+  expect(first.plan.otherUnjudgedReasons).toEqual([
+    { reason: "A did not start.", runs: 1 },
+    { reason: "No write succeeded.", runs: 1 },
+  ]);
+  const earlier = { ...(await minimised([lost])).plan, tried: 5, hasRun: true };
+  const begun = await minimised([ended, idle], { budget: 10, earlier });
+  const { plan } = await minimised([idle, lost, lost], {
+    budget: 10,
+    earlier: { ...begun.plan, hasRun: true },
+  });
+  expect(plan).toMatchObject({ runs: 5, failed: 2, unjudged: 3 });
+  expect(plan.unjudgedReasons).toEqual([
+    { reason: "No write succeeded.", runs: 2 },
+    { reason: "A did not start.", runs: 1 },
+  ]);
+});
+
 it.each([played("unknown"), played("violated", "A stale read at B.")])(
   "takes no plan whose run has another result: $verdict.verdict",
   async (other) => {

@@ -9,6 +9,7 @@ import type { Expectation, Scenario, ScenarioSource } from "../../../scenario/sc
 import { fatalIn, isMisbehaviour } from "../../../trace/misbehaviour.ts";
 import { clientNodesOf, systemNodes } from "../traits.ts";
 import { AwaitedLoss, withAwaitedLoss } from "./awaited-loss.ts";
+import { withNamedLosses } from "./named-losses.ts";
 import { crashIn } from "./crash.ts";
 import { failingWrites, refusedWrites, unrecoveredNodes } from "./availability.ts";
 import { unusedParts } from "./unused-parts.ts";
@@ -95,6 +96,7 @@ export const systemDialect: Dialect = {
   watch: (cluster) => new SystemWatch(cluster),
   awaitedFaults: (scenario, run) => AwaitedLoss.of(scenario, run),
   keptPlan: withAwaitedLoss,
+  aimedFaults: withNamedLosses,
   storm: systemStorm,
   client: systemClient,
   operationOf,

@@ -55,6 +55,11 @@ it("says why a folder has no failure to shrink or to keep", () => {
   );
   expect(hunted({})).toMatchObject(refusal("met all expectations, so it has no failure to shrink"));
   expect(hunted({ verdict: "unknown" })).toMatchObject(refusal("was interrupted or could not be judged"));
+  write(
+    "run/verdict.json",
+    JSON.stringify({ results: [{ verdict: "unknown", found: "No write succeeded." }] }),
+  );
+  expect(lightcone("keep run a.yaml")).toMatchObject(refusal("no failure to keep. No write succeeded."));
   expect(hunted({ verdict: "violated" })).toMatchObject(refusal("scenario.yaml --seeds 1\n"));
   write("run/scenario.yaml", `${read("run/scenario.yaml")}\n# edited`);
   expect(lightcone("keep run a.yaml")).toMatchObject(refusal("was changed after the run"));

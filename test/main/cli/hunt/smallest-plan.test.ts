@@ -33,6 +33,16 @@ it("keeps the first run, and beside it the smallest plan with its rate", async (
   expect([code, pages, left()]).toEqual([1, [true, true], []]);
 }, 120_000);
 
+it("a hunt and keep say why a run had no verdict", async () => {
+  const idle = "end: 100ms\nexpect: [{ check: { model: register } }]";
+  const { cli, cwd } = folderWith(idle, "[A]");
+  const { stderr } = await cli("hunt a.yaml --allow-code --seeds 1");
+  expect(stderr).toMatch(/seed 1: unknown \(\d+ s\)\n {2}No client made a request/);
+  expect(inProcess(["keep", "hunt-a", "b.yaml"], { cwd }).stderr).toMatch(
+    /Seed 1 had no verdict: No client made a request/,
+  );
+}, 60_000);
+
 it("a failed run names the hunt that shrinks it to a few operations, which are kept as a test of the program beside them", async () => {
   const { cli, cwd, read } = folderWith("");
   const program = join(cwd, "set.mjs");
@@ -79,6 +89,14 @@ it("a failed run names the hunt that shrinks it to a few operations, which are k
     improve: `lightcone hunt ${join("hunt-run-a-1", "seed-1")} --budget 40 --allow-code`,
   });
   expect(parseScenario(read("flaky.yaml"), "flaky.yaml").about).toContain("failed in 2 of 5 new runs");
+  const reasons = [{ reason: "n1 did not start.", runs: 3 }];
+  const unjudged = `"unjudged":3,"unjudgedReasons":${JSON.stringify(reasons)}`;
+  writeFileSync(join(cwd, ledger), read(ledger).replace('"unjudged":0', unjudged));
+  for (const words of ["keep hunt-run-a-1 unjudged.yaml", "hunt merge hunt-run-a-1 --out all/again"])
+    expect(quickly(words).stdout).toContain("3 runs had no verdict: n1 did not start.");
+  expect(JSON.parse(quickly("keep hunt-run-a-1 counted.yaml --json").stdout)).toMatchObject({
+    unjudged: { runs: 3, reasons },
+  });
 
   const copy = folderWith("");
   for (const file of ["set.mjs", "a-seed-1.yaml"]) cpSync(join(cwd, file), join(copy.cwd, file));
