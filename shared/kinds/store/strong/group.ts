@@ -22,6 +22,7 @@ import {
 } from "./describe.ts";
 import { GroupDisk } from "./group-disk.ts";
 import { LeaderRequests } from "./leader-requests.ts";
+import type { Introduced } from "./lost-votes.ts";
 import { type Chunk, Machine, mutationOfRow } from "./machine.ts";
 import { type Command, failure, isRead, sizeOf } from "./operations.ts";
 import { Requests } from "./requests.ts";
@@ -37,6 +38,7 @@ export interface GroupOptions {
   readonly number: number;
   readonly charter: string;
   readonly member: MemberId;
+  readonly introduced: Introduced;
   readonly settings: StrongSettings;
   readonly modules: readonly Module[];
   readonly fx: StrongEffects;
@@ -81,6 +83,7 @@ export class Group {
       group: number,
       raft,
       leaderRequests,
+      introduced: options.introduced,
       fx,
       send,
       read: (read) => this.machine.read(read, raft.log.commit),

@@ -1,9 +1,9 @@
 /** Notices the groups that have had no leader for longer than an election takes, and says what they need. */
-import type { MemberId } from "../raft/types.ts";
-import type { NodeId, TimeMs } from "../../../ids.ts";
+import type { TimeMs } from "../../../ids.ts";
 import { listed } from "../../../text/listed.ts";
 import { nodeOfMember } from "./charter.ts";
 import type { Group } from "./group.ts";
+import { type Introduced, isReplaced, recoveryAdvice } from "./lost-votes.ts";
 import { manualElectionAdvice } from "./requests.ts";
 
 const electionsMax = 5;
@@ -19,8 +19,7 @@ export class Leaderless {
     }
   }
 
-  /** `introduced`: the member that each node is now, as far as that is known. */
-  sentences(groups: readonly Group[], introduced: ReadonlyMap<NodeId, MemberId>, now: TimeMs): string[] {
+  sentences(groups: readonly Group[], introduced: Introduced, now: TimeMs): string[] {
     const isOverdue = (group: Group): boolean =>
       !group.raft.hasElectionTimer ||
       now - (this.#since.get(group) ?? now) > electionsMax * group.raft.timers.election;
@@ -30,15 +29,15 @@ export class Leaderless {
   }
 }
 
-function sentenceOf({ number, raft }: Group, introduced: ReadonlyMap<NodeId, MemberId>): string {
+function sentenceOf({ number, raft }: Group, introduced: Introduced): string {
   const { voters } = raft.log.configuration;
   if (voters.length === 0)
-    return `${nodeOfMember(raft.self)} has no log of Raft group ${number}, and waits for a leader to send it. If the node had this log before, check that --data-dir is the right directory.`;
+    return `${nodeOfMember(raft.self)} has no log of Raft group ${number}, and waits for a leader to send it. ${recoveryAdvice}`;
   if (!raft.hasElectionTimer) return `Raft group ${number} waits for a leader. ${manualElectionAdvice}`;
-  const replaced = voters.filter((voter) => (introduced.get(nodeOfMember(voter)) ?? voter) !== voter);
+  const replaced = voters.filter((voter) => isReplaced(voter, introduced));
   const folders =
     replaced.length === 0
       ? ""
-      : ` The vote of ${listed(replaced.map(nodeOfMember))} is in a different data directory from the one in use.`;
-  return `Raft group ${number} waits for a leader, which needs a majority of ${listed(voters.map(nodeOfMember))}.${folders} Start these voters on their own data directories. If a majority of those directories is lost for good, send POST /api/v1/raft/recover.`;
+      : ` The vote of ${listed(replaced.map(nodeOfMember))} is in a different data directory from the one in use, or is lost.`;
+  return `Raft group ${number} waits for a leader, which needs a majority of ${listed(voters.map(nodeOfMember))}.${folders} ${recoveryAdvice}`;
 }

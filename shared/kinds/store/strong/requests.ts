@@ -30,12 +30,14 @@ import {
   type Write,
 } from "./operations.ts";
 import { isApplied } from "./admin-commands.ts";
+import { type Introduced, mayNeedRecovery, recoveryAdvice } from "./lost-votes.ts";
 import type { ForwardMessage, StrongEffects, Ticket } from "./types.ts";
 
 export interface RequestsOptions {
   readonly group: number;
   readonly raft: Raft<Command, Chunk>;
   readonly leaderRequests: LeaderRequests;
+  readonly introduced: Introduced;
   readonly fx: StrongEffects;
   readonly send: (to: MemberId, message: ForwardMessage) => void;
   readonly read: (read: Read) => Outcome;
@@ -289,11 +291,12 @@ export class Requests {
   }
 
   #timedOut({ ticket, term }: Waiting): Outcome {
-    const { group, raft, fx } = this.#options;
+    const { group, raft, introduced, fx } = this.#options;
     const voters = raft.log.configuration.voters.map(nodeOfMember);
     const majority = voters.length === 0 ? "a majority of its voters" : `a majority of ${voters.join(", ")}`;
-    const slowness =
-      "If they are up and connected, their disks or links may be too slow: raise raft.electionTimeout.";
+    const remedy = mayNeedRecovery(raft.log.configuration, introduced)
+      ? recoveryAdvice
+      : "If they are up and connected, their disks or links may be too slow: raise raft.electionTimeout.";
     // Without a timer, a follower never finds out that its leader is gone.
     const replacement =
       raft.hasElectionTimer || raft.role === "leader"
@@ -301,7 +304,7 @@ export class Requests {
         : ` If it is down or cut off, no node takes over by itself. ${manualElectionAdvice}`;
     const cause =
       raft.leader === null
-        ? `${fx.node} reaches no leader of Raft group ${group}, which needs ${majority}. ${raft.hasElectionTimer ? slowness : manualElectionAdvice}`
+        ? `${fx.node} reaches no leader of Raft group ${group}, which needs ${majority}. ${raft.hasElectionTimer ? remedy : manualElectionAdvice}`
         : `${nodeOfMember(raft.leader)}, the leader of Raft group ${group}, did not confirm the request in time.${replacement}`;
     if (term === null || isRead(ticket.operation))
       return failure("quorum_not_met", `${cause} The request had no effect: try again, or ask another node.`);

@@ -455,7 +455,13 @@ export class StrongStore {
     this.#looseRows = [];
     this.charter = charter;
     this.groups = charter.groups.map((_, number) => {
-      const options = { ...this.#options, number, charter: originOf(charter, number)!, member: this.#self() };
+      const options = {
+        ...this.#options,
+        number,
+        charter: originOf(charter, number)!,
+        member: this.#self(),
+        introduced: this.#introduced,
+      };
       return (
         kept.find((group) => group.number === number) ?? new Group(options, found, rows.get(number) ?? [])
       );
