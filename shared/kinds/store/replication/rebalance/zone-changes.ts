@@ -12,7 +12,8 @@
  * 4. A node that serves resyncs again if a member's zone changes all the same, as when an evicted member returns.
  *
  * A member that starts with another zone is refused, by its own disk or by the records of its peers. Until its first
- * resync with zones is over, the operator may still correct the zone, or go back to none.
+ * resync with zones is over, the operator may still correct the zone, or go back to none. The two refusals
+ * can contradict each other, if the disk is from before a move. The one by the peers then says how to get out.
  */
 import type { NodeId } from "../../../../ids.ts";
 import { none } from "../../../../lists.ts";
@@ -29,10 +30,15 @@ const isBound = (record: TopologyRecord): boolean => isCounted(record) || record
 export const boundZoneOf = (record: TopologyRecord | undefined): string | undefined =>
   record !== undefined && isBound(record) ? record.zone : undefined;
 
+const onEmptyDirectory = (zone: string): string =>
+  `on an empty directory, with --zone=${zone} and --existing-cluster`;
+
 export class ZoneChanges {
   readonly #node: NodeId;
   readonly #zone: string | undefined;
   readonly #records: Records;
+  /** The zone that the disk demands at a start; undefined when it accepts any. */
+  #diskZone: string | undefined;
 
   constructor(node: NodeId, zone: string | undefined, records: Records) {
     this.#node = node;
@@ -80,7 +86,12 @@ export class ZoneChanges {
   refusalAtStart(mark: RefillMark | undefined): string | null {
     const isAdopting = mark?.formerRing !== undefined && mark.formerRing.zone === undefined;
     const isAlone = this.#records.all.every(({ node, phase }) => node === this.#node || phase === "left");
-    return isAdopting || isAlone ? null : this.#refusal(boundZoneOf(this.#records.get(this.#node)));
+    const bound = isAdopting || isAlone ? undefined : boundZoneOf(this.#records.get(this.#node));
+    this.#diskZone = bound;
+    if (bound === undefined || bound === this.#zone) return null;
+    if (mark?.cause !== "restore" || this.#zone === undefined)
+      return `${this.#node} is a member in zone ${bound}, ${this.#correction(bound)} To move it to another zone, first run "lightcone cluster decommission" on it.`;
+    return `${this.#node} is a member in zone ${bound} according to its backup, ${this.#correction(bound)} If it has moved since the backup, start it ${onEmptyDirectory(this.#zone)}.`;
   }
 
   /**
@@ -97,9 +108,18 @@ export class ZoneChanges {
     return theirs.version >= own.version || isOfOtherDisk ? this.#refusal(boundZoneOf(theirs)) : null;
   }
 
+  /** A node that its peers refuse cannot run, so it cannot be decommissioned either. */
   #refusal(bound: string | undefined): string | null {
     if (bound === undefined || bound === this.#zone) return null;
+    const member = `${this.#node} is a member in zone ${bound}`;
+    const eviction = `run "lightcone cluster evict ${this.#node}" on another node, then start ${this.#node} again.`;
+    return this.#diskZone === undefined
+      ? `${member}, ${this.#correction(bound)} To move it to zone ${this.#zone}, ${eviction}`
+      : `${member}, but its data directory is from zone ${this.#diskZone}, like a backup from before a move. Start it ${onEmptyDirectory(bound)}. To use this directory in zone ${this.#diskZone} instead, ${eviction}`;
+  }
+
+  #correction(bound: string): string {
     const given = this.#zone === undefined ? "without --zone" : `with --zone=${this.#zone}`;
-    return `${this.#node} is a member in zone ${bound}, but was started ${given}. Start it with --zone=${bound}. To move it to another zone, decommission it first.`;
+    return `but was started ${given}. Start it with --zone=${bound}.`;
   }
 }

@@ -1,5 +1,5 @@
 /** Starts with another zone. The scenarios in test/promises/scenarios/zones cover the adoption itself. */
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { asKey, asNodeId } from "../../../../../../shared/ids.ts";
 import { Records } from "../../../../../../shared/kinds/store/replication/rebalance/records.ts";
 import { Cluster } from "../../replica/cluster.ts";
@@ -50,7 +50,7 @@ it.each([
   restart(cluster, "node-4", zone);
   cluster.run(1_000);
   expect(cluster.replica("node-4").failure).toBe(
-    `node-4 is a member in zone a, but was started ${words}. Start it with --zone=a. To move it to another zone, decommission it first.`,
+    `node-4 is a member in zone a, but was started ${words}. Start it with --zone=a. To move it to another zone, first run "lightcone cluster decommission" on it.`,
   );
   expect(cluster.machines.get(asNodeId("node-4"))!.disk).toMatchObject({ topology, ring, incarnation });
   restart(cluster, "node-4", "a");
@@ -79,6 +79,61 @@ it.each([false, true])("a node that has left may join in another zone, with an e
   if (isWiped) cluster.wipe("node-4");
   restart(cluster, "node-4", "b");
   expectPlaced(cluster);
+});
+
+/** Starts node-4, and returns the parts of its refusal that `advice` matches. */
+function advisedIn(cluster: Cluster, zone: string, advice: RegExp): string[] {
+  restart(cluster, "node-4", zone);
+  cluster.run(3_000);
+  const refusal = cluster.replica("node-4").zoneRefusal;
+  cluster.kill("node-4");
+  expect(refusal).toMatch(advice);
+  return advice.exec(refusal!)!.slice(1);
+}
+
+function evictAsAdvised(cluster: Cluster, zone: string): void {
+  const [node] = advisedIn(cluster, zone, /"lightcone cluster evict (.+?)"/);
+  cluster.evict("node-1", node!);
+  cluster.settle(3);
+  restart(cluster, "node-4", zone);
+  expectPlaced(cluster);
+}
+
+it("a node whose new disk is in another zone joins after the eviction that its refusal names", () => {
+  const cluster = filled(layout);
+  cluster.kill("node-4");
+  cluster.wipe("node-4");
+  evictAsAdvised(cluster, "b");
+});
+
+describe.each(["backup", "copy"])("a %s from before a move", (kind) => {
+  function putBack(): Cluster {
+    const cluster = filled(layout);
+    const machine = cluster.machines.get(asNodeId("node-4"))!;
+    const old = machine.disk;
+    cluster.leave("node-4");
+    cluster.runUntil(() => cluster.up.length === 3, 10_000);
+    restart(cluster, "node-4", "b");
+    expectPlaced(cluster);
+    cluster.kill("node-4");
+    cluster.run(1);
+    machine.disk = kind === "copy" ? old : { ...old, refill: { cause: "restore", lastPurge: 0 } };
+    return cluster;
+  }
+
+  it("gives way to an empty directory", () => {
+    const cluster = putBack();
+    const empty = /on an empty directory, with --zone=(\w+)/;
+    if (kind === "backup") expect(advisedIn(cluster, "b", empty)).toEqual(["b"]);
+    const [former] = advisedIn(cluster, "b", /Start it with --zone=(\w+)/);
+    const [present] = advisedIn(cluster, former!, empty);
+    cluster.wipe("node-4");
+    restart(cluster, "node-4", present);
+    expectPlaced(cluster);
+    expect(cluster.replica("node-1").ring.zones).toEqual({ ...layout, "node-4": "b" });
+  });
+
+  it("joins in its own zone after an eviction", () => evictAsAdvised(putBack(), "a"));
 });
 
 it("the only node of a cluster may change its zone", () => {
