@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { readLog } from "../../main/kinds/store/library/log.ts";
 import { freePort, TestCluster, type TestNode } from "../main/worker/cluster.ts";
-import { guideText, sectionOf, shellLines } from "./guides/guide.ts";
+import { guideText, sectionOf, shellLines, wordsOf } from "./guides/guide.ts";
 import { itRunsItsBlocks } from "./runs-its-blocks.ts";
 import { paste } from "./paste.ts";
 
@@ -13,8 +13,8 @@ afterAll(() => cluster.end());
 
 const linesOf = (heading: string) => shellLines(sectionOf(guideText("recovery.md"), heading));
 const flags = ["--n=1", "--r=1", "--w=1"];
-const startOn = async (folder: string) =>
-  cluster.spawn("node-1", await freePort(), { flags }, join(cluster.root, "data", folder)).ready();
+const startOn = async (folder: string, own = flags) =>
+  cluster.spawn("node-1", await freePort(), { flags: own }, join(cluster.root, "data", folder)).ready();
 
 const keysAt = async (node: TestNode) => (await node.request("GET", "/api/v1/keys")).body["keys"];
 
@@ -23,10 +23,12 @@ it("backs up a stopped node, and the restored one has its data", async () => {
   expect((await original.put("greeting", "hello")).status).toBe(200);
   await original.signal("SIGKILL");
 
-  for (const line of linesOf("Back up and restore one node"))
-    expect(paste(line, cluster.root), line).toMatchObject({ status: 0 });
+  const ended = linesOf("Back up and restore one node").map((line) => paste(line, cluster.root));
+  expect(ended).toMatchObject([{ status: 0 }, { status: 0 }, { status: 0 }]);
 
-  const restored = await startOn("node-1-restored");
+  // The printed directory is relative to the place of the command.
+  const [, printed] = /^Start it with: lightcone node .* --data-dir=\S+(.*)/m.exec(ended[2]!.stdout)!;
+  const restored = await startOn("node-1-restored", wordsOf(printed!));
   await restored.untilReady();
   expect((await restored.get("greeting")).body).toMatchObject({ values: ["hello"] });
 });

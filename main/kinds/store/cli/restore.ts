@@ -1,6 +1,8 @@
 /** `lightcone restore`: makes a data directory from a snapshot. */
 import { Command, InvalidArgumentError } from "commander";
 import { isNodeId, type NodeId } from "../../../../shared/ids.ts";
+import type { RingSettings } from "../../../../shared/kinds/store/replication/rebalance/start-decision.ts";
+import { shellWord } from "../../../files/path.ts";
 import { print } from "../../../terminal/print.ts";
 import { check } from "../../../cli/storage/check.ts";
 import { restore, type Restored } from "./restored-directory.ts";
@@ -53,11 +55,19 @@ async function assertSound(file: string): Promise<void> {
   throw new TargetError(`${file} cannot be restored from; nothing was changed. ${why}`);
 }
 
-function linesOf({ owner, info, from, movedTo }: Restored, dataDir: string): string[] {
+function linesOf({ owner, info, from, ring, movedTo }: Restored, dataDir: string): string[] {
   const { node, cluster } = owner;
   const at = new Date(from.head.at).toISOString();
   const data = `${info.rows} rows as of transaction ${from.head.position} of ${from.owner.node}, ${at}`;
   const isOther = node !== from.owner.node;
+  const flags = [
+    `--node-id=${node}`,
+    `--cluster=${shellWord(cluster)}`,
+    `--data-dir=${shellWord(dataDir)}`,
+    ...(ring === undefined ? [] : ringFlags(ring)),
+    ...(ring?.zone === undefined || isOther ? [] : [`--zone=${ring.zone}`]),
+  ];
+  const unrecorded = ring?.zone !== undefined && isOther ? "--zone, --port" : "--port";
   return [
     ...(movedTo === null ? [] : [`The old contents of ${dataDir} were moved to ${dataDir}/${movedTo}.`]),
     `${dataDir} belongs to ${node} of cluster "${cluster}": ${data}.`,
@@ -67,6 +77,13 @@ function linesOf({ owner, info, from, movedTo }: Restored, dataDir: string): str
           `${node} has the data of ${from.owner.node} and an identity of its own: the writes of ${from.owner.node} keep their actor name.`,
         ]
       : []),
-    `Start it with: lightcone node --node-id=${node} --cluster=${cluster} --data-dir=${dataDir}`,
+    `The snapshot does not say which ${unrecorded}, --seed-node, --r and other flags ${node} needs: add or correct them below.`,
+    `Start it with: lightcone node ${flags.join(" ")}`,
   ];
 }
+
+/** The settings that differ from the defaults. R is not recorded, so it is the smallest whose reads see all writes. */
+const ringFlags = ({ n, w, virtualNodes }: RingSettings): string[] => [
+  ...(n === 3 && w === 2 ? [] : [`--n=${n}`, `--r=${n - w + 1}`, `--w=${w}`]),
+  ...(virtualNodes === 150 ? [] : [`--virtual-nodes=${virtualNodes}`]),
+];

@@ -19,6 +19,7 @@ import type { NodeId } from "../../../../shared/ids.ts";
 import type { Mutation } from "../../../../shared/node/tables/types.ts";
 import { Tables } from "../../../../shared/node/tables/tables.ts";
 import { markOfLoss } from "../../../../shared/kinds/store/replica/durable.ts";
+import type { RingSettings } from "../../../../shared/kinds/store/replication/rebalance/start-decision.ts";
 import { isMemberName } from "../../../../shared/kinds/store/strong/rows.ts";
 import { kindOfFolder, markFolder, markName } from "../../../files/mark.ts";
 import { closing } from "../../../files/with-file.ts";
@@ -61,6 +62,8 @@ export interface Restored {
   readonly info: SnapshotInfo;
   /** Owner and head of the snapshot that was used. */
   readonly from: { readonly owner: LogOwner; readonly head: SnapshotHead };
+  /** The settings with which that node ran. Snapshots of 0.8.0 and earlier have none. */
+  readonly ring: RingSettings | undefined;
   /** Where the earlier contents of the directory are now. */
   readonly movedTo: string | null;
 }
@@ -79,7 +82,8 @@ export function restore(options: RestoreOptions, formerOwner: LogOwner | null): 
     const isSameNode = owner.node === from.owner.node;
     // The former owner of the directory goes back in time, whoever made the snapshot.
     const goesBack = isSameNode || owner.node === formerOwner?.node;
-    const rows = restoredRows(source.rows(), isSameNode, goesBack);
+    const own = new Tables();
+    const rows = restoredRows(source.rows(), own, isSameNode, goesBack);
     const head = headFor(owner.node, from.head);
     makeDirectory(dataDir);
     const lock = lockDirectory(dataDir);
@@ -93,6 +97,7 @@ export function restore(options: RestoreOptions, formerOwner: LogOwner | null): 
       return {
         owner,
         from,
+        ring: own.row("node", "self", "ring") as unknown as RingSettings | undefined,
         info: { ...info, rows: info.rows - Number(goesBack) },
         movedTo: swapContents(dataDir) ?? foreign,
       };
@@ -198,12 +203,13 @@ function headFor(node: NodeId, { position, clock, at, versions, index }: Snapsho
   return { position: position + skipped, clock: further, at, versions, index: index + skipped };
 }
 
+/** Collects the rows of the module `node` in `own`. */
 function* restoredRows(
   rows: Iterable<Mutation>,
+  own: Tables,
   isSameNode: boolean,
   goesBack: boolean,
 ): Generator<Mutation> {
-  const own = new Tables();
   for (const row of rows) {
     if (row.module === "node") own.apply(row);
     if (row.module === "node" && row.key === "refill") continue;

@@ -128,7 +128,10 @@ describe("lightcone snapshot", () => {
     const bytes = readFileSync(out);
     expect(bytes.readUInt32LE(8)).toBe(format);
     expect(bytes.equals(readFileSync(join(path, "snapshots", "000000000010.snapshot")))).toBe(format === 1);
-    restore(restoring(out, back), null);
+    const printedFlags = (dataDir: string, ...more: string[]) =>
+      /--data-dir=\S+(.*)/.exec(lightcone("restore", out, dataDir, ...more).stdout)![1];
+    expect(printedFlags(back)).toBe(zone ? ` --zone=${zone}` : "");
+    expect(printedFlags(fresh(), "--node-id=node-4")).toBe("");
     expect(started(back).digest).toBe(started(path).digest);
   });
 
@@ -266,6 +269,17 @@ describe("lightcone restore", () => {
     ).toThrow(/of cluster "lightcone", and .* belongs to "other"/);
     expect(() => restore(restoring(file, path), owner)).toThrow(/is not empty/);
     expect(hashOf(path)).toBe(before);
+  });
+
+  it("succeeds with the flag that each refusal names", () => {
+    const path = fresh();
+    lightcone("restore", file, path, "--node-id=node-2", "--cluster=other");
+    const flags: string[] = [];
+    for (const expected of ["--node-id=node-2", "--cluster=other", "--force"]) {
+      flags.push(/use (--\S+)/.exec(lightcone("restore", file, path, ...flags).stderr)![1]!);
+      expect(flags.at(-1)).toBe(expected);
+    }
+    expect(lightcone("restore", file, path, ...flags)).toMatchObject({ status: 0 });
   });
 
   it("sets aside what was there when it is forced, every byte of it", () => {
