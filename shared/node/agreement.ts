@@ -39,5 +39,5 @@ export function disagreement(
 function missingFlag({ node, agreement: own = {} }: Side, other: Side): string | null {
   const flag = Object.keys(own).find((name) => own[name] === given && other.agreement?.[name] === undefined);
   if (flag === undefined) return null;
-  return `${node} runs with ${flag}, and ${other.node} without it or on a release that lacks it: either all nodes of a cluster have ${flag}, or none. To add it, stop them all, then start each with ${flag}`;
+  return `${node} runs with ${flag}, and ${other.node} without it or on a release that lacks it: either all nodes of a cluster have ${flag}, or none. Start ${other.node} with ${flag}, or ${node} without ${flag}, whichever differs from the rest. To add it, stop them all, then start each with ${flag}`;
 }

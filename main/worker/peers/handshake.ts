@@ -144,7 +144,7 @@ export function readIntroduction(frame: unknown, me: Identity): Introduction {
   const other = parsed.data;
   if (other.cluster !== me.cluster) {
     throw new HandshakeError(
-      `${other.node} belongs to cluster "${other.cluster}" and ${me.node} to cluster "${me.cluster}"`,
+      `${other.node} belongs to cluster "${other.cluster}" and ${me.node} to cluster "${me.cluster}"; start both with the same --cluster`,
     );
   }
   // Earlier releases name no kind and no modules: they are stores without modules of users.
@@ -183,7 +183,9 @@ export function checkProof(frame: unknown, expected: { readonly proof: string })
     !parsed.success ||
     !timingSafeEqual(Buffer.from(parsed.data.proof, "hex"), Buffer.from(expected.proof, "hex"))
   ) {
-    throw new HandshakeError("it does not know the cluster's secret");
+    throw new HandshakeError(
+      "it does not know the cluster's secret; start both nodes with the same --secret-file",
+    );
   }
 }
 

@@ -30,7 +30,7 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
   const { options, schema } = own;
   const { notice } = own.callbacks;
   const service = serviceOf(parts, own);
-  const { host, seeds, messenger, replication, dataLimit } = service;
+  const { host, seeds, refusals, messenger, replication, dataLimit } = service;
   const { replica } = service.subject;
   const oneWay = new OneWay(node, address, notice);
   const notices = new Notices(node, notice);
@@ -78,12 +78,17 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
     unreachable: (to) => messenger.unreachable(to.node),
     namesake: (at, isOlder) => host.command({ kind: "namesake", address: at, isOlder }),
     silent(to, why, wasRefused) {
-      if (to.node !== null) return oneWay.failed(to.node, to.address, why, now());
+      if (to.node !== null) {
+        if (wasRefused) refusals.set(to.node, why);
+        else refusals.delete(to.node);
+        return oneWay.failed(to.node, to.address, why, now());
+      }
       seeds.failed(to.address, why, performance.now(), wasRefused);
       host.command({ kind: "unanswered", address: to.address, wasRefused });
     },
     answered(at, peer) {
       seeds.answered(at);
+      refusals.delete(peer);
       oneWay.reached(peer, at, now());
       host.command({ kind: "answered", address: at, node: peer });
     },

@@ -120,7 +120,7 @@ const table: Routes<HandlerWith<Service>> = {
   ...raftRoutes,
   ...snapshotRoutes,
   "/gossip/status": { GET: ["read", ({ subject }) => gossipStatus(subject)] },
-  "/gossip/members": { GET: ["read", ({ subject }) => gossipMembers(subject)] },
+  "/gossip/members": { GET: ["read", ({ subject, refusals }) => gossipMembers(subject, refusals)] },
   "/gossip/rumors": { GET: ["read", ({ subject }) => gossipRumours(subject)] },
   "/gossip/join": { POST: ["operate", join] },
   "/gossip/leave": { POST: ["operate", leave] },

@@ -1,4 +1,5 @@
 /** Everything that the store's routes need from a node, bound to the node's parts. */
+import type { NodeId } from "../../../../shared/ids.ts";
 import { valuesShown } from "../../../../shared/kinds/store/replication/shown.ts";
 import { isStrongKey } from "../../../../shared/kinds/store/replication/strong-settings.ts";
 import type { OperationOutcome, OperationResult } from "../../../../shared/kinds/store/replication/types.ts";
@@ -50,6 +51,8 @@ export interface Service {
   readonly replication: ReplicationMetrics;
   readonly host: StoreHost;
   readonly seeds: Seeds;
+  /** For each member whose last connection was refused, by either side: the reason. */
+  readonly refusals: Map<NodeId, string>;
   readonly store: NodeStore;
   readonly drain: Drain;
   readonly messenger: Messenger;
@@ -111,6 +114,7 @@ export function serviceOf(parts: NodeParts, own: StoreParts): Service {
     replication,
     host,
     seeds,
+    refusals: new Map(),
     store,
     drain,
     messenger,

@@ -74,7 +74,7 @@ export function gossipStatus({ node, options, replica }: Subject) {
   };
 }
 
-export function gossipMembers({ replica }: Subject) {
+export function gossipMembers({ replica }: Subject, refusals: ReadonlyMap<NodeId, string>) {
   const members = replica.members();
   return {
     cluster_members: Object.fromEntries(
@@ -89,6 +89,7 @@ export function gossipMembers({ replica }: Subject) {
           incarnation: member.incarnation,
           failures: member.failures,
           status_since: wallTime(member.changedAt),
+          ...(refusals.has(member.node) && { refusal: refusals.get(member.node)! }),
         },
       ]),
     ),

@@ -26,6 +26,10 @@ interface Member extends Room, Start {
   /** Null when it cannot be asked from here. */
   readonly ready: boolean | null;
   readonly reasons: readonly string[];
+  /** What it waits for, each with the way out. */
+  readonly waits_for: readonly string[];
+  /** Why the connection between it and the asked node is refused. */
+  readonly refusal?: string;
 }
 
 const probeMs = 2_000;
@@ -50,7 +54,7 @@ async function look(client: NodeClient) {
     Object.values(known)
       .map((member) => ({ ...member, phase: ring.nodes[member.node_id]?.phase ?? null }))
       .filter(({ status, phase }) => status !== "left" || (phase ?? "left") !== "left")
-      .map(async ({ node_id, address, status, phase }): Promise<Member> => {
+      .map(async ({ node_id, address, status, phase, refusal }): Promise<Member> => {
         const own = node_id === ring.node_id ? client : client.at(address);
         const [readiness, room] = await Promise.all([readinessOf(own), statusOf(own, node_id)]);
         const zone = ring.nodes[node_id]?.zone;
@@ -60,6 +64,7 @@ async function look(client: NodeClient) {
           ...(zone !== undefined && { zone }),
           status,
           phase,
+          ...(refusal !== undefined && { refusal }),
           ...readiness,
           ...room,
         };
@@ -81,6 +86,9 @@ async function look(client: NodeClient) {
     ...groups
       .filter(({ leader }) => leader === null)
       .map(({ group }) => `Raft group ${group} has no leader.`),
+    ...(raft.rival === undefined
+      ? []
+      : [`Strong requests are refused: ${raft.rival} has other Raft groups.`]),
   ];
   if (problems.length === 0 && !ring.settled) problems.push("Not all nodes know the newest ring yet.");
   problems.push(...fullNodes(members));
@@ -126,9 +134,10 @@ async function probe<Body>(
   }
 }
 
-async function readinessOf(client: NodeClient): Promise<Pick<Member, "ready" | "reasons">> {
-  const { status, body } = await probe<{ reasons: string[] }>(client, "/readyz");
-  return { ready: status === 200 || (status === 503 ? false : null), reasons: body.reasons ?? [] };
+async function readinessOf(client: NodeClient): Promise<Pick<Member, "ready" | "reasons" | "waits_for">> {
+  const { status, body } = await probe<Pick<Member, "reasons" | "waits_for">>(client, "/readyz");
+  const { reasons = [], waits_for = [] } = body;
+  return { ready: status === 200 || (status === 503 ? false : null), reasons, waits_for };
 }
 
 async function statusOf(client: NodeClient, node: string): Promise<Omit<Room, "node_id"> & Start> {
@@ -140,13 +149,25 @@ async function statusOf(client: NodeClient, node: string): Promise<Omit<Room, "n
 const isWarning = (start: Start["start"]): boolean => start?.may_lack_writes ?? start?.purge_assumed ?? false;
 
 function problemsOf(
-  { node_id: node, address, status, phase, ready, reasons }: Member,
+  { node_id: node, address, status, phase, ready, reasons, refusal, memory }: Member,
   reachesOthers: boolean,
 ): string[] {
-  if (status === "dead") return [`${node} is dead: start it again, or evict it if it will not come back.`];
+  if (status === "dead" || status === "suspected") {
+    const counts = `${node} counts as ${status}, but`;
+    if (refusal !== undefined)
+      return [`${counts} a node runs at ${address}, and the connection is refused: ${refusal}.`];
+    // Only the member itself reports its memory.
+    if (memory !== null)
+      return [`${counts} runs at ${address}. Check its log, and the network between it and the other nodes.`];
+  }
+  if (status === "dead")
+    return [
+      `${node} is dead: start it again, or run "lightcone cluster evict ${node}" if it will not come back.`,
+    ];
   if (status === "suspected") return [`${node} is suspected: it does not respond.`];
   if (phase !== "serving") return [`${node} is ${phase ?? "joining"}: its keys are moving.`];
-  if (ready === null && reachesOthers) return [`${node} does not respond at its address ${address}.`];
+  if (ready === null && reachesOthers)
+    return [`${node} does not respond at its address ${address}: check its --advertise, and the firewall.`];
   return ready === false ? [`${node} is not ready. ${reasons.join(" ")}`] : [];
 }
 
@@ -155,12 +176,16 @@ function unmetQuorums(size: number, { r, w }: NodeStatus["quorum"]): string[] {
   const unmet = [...(size < r ? [`R = ${r}`] : []), ...(size < w ? [`W = ${w}`] : [])];
   if (unmet.length === 0) return [];
   return [
-    `The ring has ${plural(size, "node")}, too few for ${listed(unmet)}. Such requests fail until more nodes join.`,
+    `The ring has ${plural(size, "node")}, too few for ${listed(unmet)}. Such requests fail until more nodes join: start them with --seed-node.`,
   ];
 }
 
 const missingReplicas = (size: number, { n }: NodeStatus["quorum"]): string[] =>
   size < n ? [`Each key has only ${size} of its ${n} replicas: add ${plural(n - size, "node")}.`] : [];
+
+/** A member that is cut off would blame the others. */
+const nextSteps = (members: readonly Member[]): string[] =>
+  members.flatMap(({ status, waits_for }) => (status === "alive" ? waits_for : []));
 
 function linesOf(result: Awaited<ReturnType<typeof look>>): string[] {
   const { node_id: node, members, raft_groups: groups, problems } = result;
@@ -185,7 +210,7 @@ function linesOf(result: Awaited<ReturnType<typeof look>>): string[] {
     ...members.flatMap(({ start }) => (isWarning(start) ? [] : (start?.message ?? []))),
     ...lossesIn(result),
     ...result.warnings,
-    ...(problems.length === 0 ? ["The cluster is healthy."] : problems),
+    ...(problems.length === 0 ? ["The cluster is healthy."] : new Set([...problems, ...nextSteps(members)])),
   ];
 }
 

@@ -37,7 +37,21 @@ const sizesOf = (zones: ZoneMembers): number[] => Object.values(zones).map(({ le
 const countUpTo = (sizes: readonly number[], most: number): number =>
   sizes.reduce((sum, size) => sum + Math.min(size, most), 0);
 
-function lostQuorums(zones: ZoneMembers, { n, r, w }: Quorum): string[] {
+const addZones = (needed: number): string =>
+  `Surviving the loss of any zone takes ${needed} zones: add nodes with another --zone.`;
+
+/** How to get a placement in which each key keeps its quorums without any one zone. */
+function quorumAdvice(zones: ZoneMembers, { n, r, w }: Quorum): string {
+  const spare = n - Math.max(r, w);
+  if (spare === 0) return "Surviving that takes an --n above --r and --w.";
+  const needed = Math.ceil(n / spare);
+  if (Object.keys(zones).length < needed) return addZones(needed);
+  const small = Object.keys(zones).filter((zone) => zones[zone]!.length < spare);
+  return `Add ${plural(n - countUpTo(sizesOf(zones), spare), "node")} to ${small.join(" or ")}, up to ${spare} in each.`;
+}
+
+function lostQuorums(zones: ZoneMembers, quorum: Quorum): string[] {
+  const { n, r, w } = quorum;
   const sizes = sizesOf(zones);
   const replicas = Math.min(n, countUpTo(sizes, n));
   let most = 1;
@@ -47,16 +61,44 @@ function lostQuorums(zones: ZoneMembers, { n, r, w }: Quorum): string[] {
     const unmet = Object.entries({ R: r, W: w }).filter(([, needed]) => replicas - held < needed);
     if (unmet.length === 0) return [];
     const quorums = listed(unmet.map(([name, needed]) => `${name} = ${needed}`));
-    return `Zone ${zone} has up to ${held} of a key's ${plural(replicas, "replica")}, so its loss would leave too few for ${quorums}.`;
+    return `Zone ${zone} has up to ${held} of a key's ${plural(replicas, "replica")}, so its loss would leave too few for ${quorums}. ${quorumAdvice(zones, quorum)}`;
   });
 }
 
+const votesIn = (nodes: readonly string[], voters: readonly string[]): number =>
+  voters.filter((voter) => nodes.includes(voter)).length;
+
 const lostMajorities = (zones: ZoneMembers, { group, voters }: Group): string[] =>
   Object.entries(zones).flatMap(([zone, nodes]) => {
-    const held = voters.filter((voter) => nodes.includes(voter)).length;
+    const held = votesIn(nodes, voters);
     if (held === 0 || 2 * held < voters.length) return [];
-    return `Zone ${zone} has ${held} of the ${plural(voters.length, "voter")} of Raft group ${group}, so its loss would leave no majority. POST /api/v1/raft/voters chooses other voters.`;
+    const better = spreadVoters(zones, voters);
+    const advice = better
+      ? `Send POST /api/v1/raft/voters with ${JSON.stringify({ group, nodes: better })}.`
+      : addZones(3);
+    return `Zone ${zone} has ${held} of the ${plural(voters.length, "voter")} of Raft group ${group}, so its loss would leave no majority. ${advice}`;
   });
+
+/**
+ * Voters that keep a majority without any one zone, as like the present ones as possible. Undefined with fewer than
+ * three zones, where there are none.
+ */
+function spreadVoters(zones: ZoneMembers, voters: readonly string[]): string[] | undefined {
+  const isLearner = (node: string): number => Number(!voters.includes(node));
+  const inTurns = Object.values(zones)
+    .flatMap((nodes) =>
+      nodes.toSorted((a, b) => isLearner(a) - isLearner(b)).map((node, turn) => ({ node, turn })),
+    )
+    .sort((a, b) => a.turn - b.turn || isLearner(a.node) - isLearner(b.node))
+    .map(({ node }) => node);
+  // An even number of voters survives no more losses than the odd number below it.
+  for (let count = Math.max(3, (voters.length - 1) | 1); count >= 3; count -= 2) {
+    const chosen = inTurns.slice(0, count);
+    if (Object.values(zones).every((nodes) => 2 * votesIn(nodes, chosen) < chosen.length))
+      return chosen.sort();
+  }
+  return undefined;
+}
 
 /** A difference of one node cannot always be avoided. With N nodes or fewer, each stores all keys anyway. */
 function imbalance(zones: ZoneMembers, { n }: Quorum): string[] {

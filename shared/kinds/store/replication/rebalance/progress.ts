@@ -43,7 +43,7 @@ export interface BlockedJoin {
 }
 
 export const describeBlockedJoin = ({ joiner, silent }: BlockedJoin): string =>
-  `The join of ${joiner} cannot be abandoned without ${listed(silent)}, which may have let ${joiner} enter the ring. Writes of the keys that ${joiner} would own may fail until then. Start each missing node, or evict it with POST /gossip/leave if it is gone for good.`;
+  `The join of ${joiner} cannot be abandoned without ${listed(silent)}, which may have let ${joiner} enter the ring. Writes of the keys that ${joiner} would own may fail until then. Start each missing node, or evict it with "lightcone cluster evict ${silent[0]}" if it is gone for good.`;
 
 export interface TopologyView {
   readonly epoch: number;

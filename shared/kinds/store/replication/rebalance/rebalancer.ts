@@ -127,7 +127,7 @@ export class Rebalancer implements ReplicationPart {
     if (absent.length === 0) return others;
     return [
       ...others,
-      `${node} cannot finish its ${move!.kind} without ${listed(absent)}. Start each missing node, or evict it with POST /gossip/leave if it is gone for good.`,
+      `${node} cannot finish its ${move!.kind} without ${listed(absent)}. Start each missing node, or evict it with "lightcone cluster evict ${absent[0]}" if it is gone for good.`,
     ];
   }
 

@@ -48,10 +48,14 @@ it("names the silent owner without which a join cannot be given up", async () =>
   await eventually("the join", async () => "node-4" in ((await topology())["nodes"] as object));
   await four.signal("SIGKILL");
   await eventually("the blocked join", async () => "blocked_joins" in (await topology()));
-  expect(await lightcone(one, "status")).toMatchObject({
-    code: 1,
-    stdout: expect.stringContaining("The join of node-4 cannot be abandoned without node-3"),
-  });
+  const { code, stdout } = await lightcone(one, "status");
+  expect(code).toBe(1);
+  const advice = stdout.split("\n").filter((line) => line.startsWith("The join of node-4"));
+  expect(advice).toEqual([expect.stringContaining("cannot be abandoned without node-3")]);
+  const [, eviction] = /"lightcone cluster (.+?)"/.exec(advice[0]!)!;
+  await eventually("node-3 to be dead", async () => (await one.beliefs())["node-3"] === "dead");
+  expect((await lightcone(one, ...eviction!.split(" "))).code).toBe(0);
+  await eventually("the join to be abandoned", async () => !("blocked_joins" in (await topology())));
 });
 
 it("decommissions a node, which stays out after a restart, and brings no deleted key back when it rejoins", async () => {
@@ -108,6 +112,7 @@ it("names a dead node, and evicts it", async () => {
     problems: [expect.stringMatching(/^node-2 is dead/)],
   });
   const [line] = shellLines(sectionOf(guideText("clusters.md"), "A machine that will not come back"));
+  expect(line).toContain(/"(lightcone .+?)"/.exec(JSON.parse(status.stdout).problems[0])![1]);
   expect(paste(line!, cluster.root, { "8081": `${one.port}` })).toMatchObject({
     status: 0,
     stdout: expect.stringMatching(/^node-2 is evicted/),

@@ -44,8 +44,38 @@ it("warns of a zone with half of a group's voters", () => {
     { group: 1, voters: ["a0", "a1", "b0", "c0"] },
   ];
   expect(zoneWarnings(zonesOf(2, 2, 2), usual, groups)).toEqual([
-    "Zone a has 2 of the 4 voters of Raft group 1, so its loss would leave no majority. POST /api/v1/raft/voters chooses other voters.",
+    'Zone a has 2 of the 4 voters of Raft group 1, so its loss would leave no majority. Send POST /api/v1/raft/voters with {"group":1,"nodes":["a0","b0","c0"]}.',
   ]);
+});
+
+it("advises voters that survive the loss of any zone, or a third zone if there are none", () => {
+  const layouts = fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxLength: 4 }).chain((sizes) => {
+    const zones = zonesOf(...sizes);
+    const voters = fc.subarray(Object.values(zones).flat(), {
+      minLength: 1,
+      maxLength: Math.min(5, sizes[0]!),
+    });
+    return fc.tuple(fc.constant(zones), voters);
+  });
+  fc.assert(
+    fc.property(layouts, ([zones, first]) => {
+      const warningsOf = (voters: readonly string[]) =>
+        zoneWarnings(zones, usual, [{ group: 0, voters }]).filter((line) => line.includes("Raft"));
+      for (const line of warningsOf(first)) {
+        if (Object.keys(zones).length < 3) expect(line).toMatch(/no majority\. [^{]* 3 zones/);
+        else expect(warningsOf(JSON.parse(/\{.*\}/.exec(line)![0]).nodes)).toEqual([]);
+      }
+    }),
+  );
+});
+
+it.each([
+  [[2, 1], usual, "takes 3 zones", [2, 1, 1], usual],
+  [[3, 1, 1], { n: 5, r: 3, w: 3 }, "Add 1 node to b or c", [3, 2, 1], { n: 5, r: 3, w: 3 }],
+  [[1, 1, 1], { n: 2, r: 1, w: 2 }, "--n above --r and --w", [1, 1, 1], usual],
+])("zones of %j with %j keep their quorums after the advice: %s", (sizes, quorum, advice, better, next) => {
+  expect(zoneWarnings(zonesOf(...sizes), quorum, [])[0]).toContain(advice);
+  expect(zoneWarnings(zonesOf(...better), next, []).join()).not.toContain("its loss");
 });
 
 it("warns of very unequal zones only", () => {

@@ -106,7 +106,7 @@ describe("a dead joiner and a silent owner", () => {
     expect(failedWrites(cluster)).toSatisfy((count: number) => count > 0 && count < 20);
     for (const node of cluster.up) {
       expect(cluster.replica(node).waitsFor).toEqual([
-        "The join of node-5 cannot be abandoned without node-4, which may have let node-5 enter the ring. Writes of the keys that node-5 would own may fail until then. Start each missing node, or evict it with POST /gossip/leave if it is gone for good.",
+        'The join of node-5 cannot be abandoned without node-4, which may have let node-5 enter the ring. Writes of the keys that node-5 would own may fail until then. Start each missing node, or evict it with "lightcone cluster evict node-4" if it is gone for good.',
       ]);
     }
   });
