@@ -2,7 +2,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { describeStart } from "../../../shared/kinds/store/trace/start-decision.ts";
 import { codeBlocks, guideText, namedFiles, quotations, textOfFile } from "./guide.ts";
 
 const root = join(import.meta.dirname, "../../..");
@@ -33,12 +32,6 @@ describe("recovery.md", () => {
     const said = textOfFile("test/main/storage/recovery/modes.txt")
       .split("\n")
       .map((line) => line.replace(/^RecoveryError: /, ""));
-    said.push(
-      describeStart(
-        { reasons: ["restore"], needsNewName: true, needsRefill: true, oldKeys: "kept" },
-        "node-3",
-      ),
-    );
     const quoted = quotations(guideText("recovery.md"));
     expect(quoted.length).toBeGreaterThan(0);
     expect(quoted.filter((sentence) => !said.includes(sentence))).toEqual([]);
