@@ -322,6 +322,11 @@ export class NodeStore {
     return (this.#flushing = this.#flush(log, transactions, isIdle));
   }
 
+  /** Under the policy "off", flushes everything committed so far. Other policies skip no flush. Throws like `commit`. */
+  flushSkipped(): void {
+    if (this.#options.sync === "off") this.#write(() => this.log.append([], "synced"));
+  }
+
   /**
    * Throws like `commit` when the files no longer lie where the next start will look for them. The host calls this now
    * and then while nothing is committed.

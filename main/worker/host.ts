@@ -99,6 +99,7 @@ interface Turn {
   readonly operations: unknown[];
   /** True when messages and replies must wait for the flush of the transactions. */
   isClaimed: boolean;
+  needsFlush: boolean;
 }
 
 /** A turn without messages and replies is committed with the next one, or after this long. */
@@ -114,6 +115,7 @@ const newTurn = (): Turn => ({
   events: [],
   operations: [],
   isClaimed: false,
+  needsFlush: false,
 });
 
 /** A longer timeout would fire at once. So the timer fires after this long, and the core is asked again. */
@@ -335,6 +337,7 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
     if (mutations.length > 0)
       turn.transactions.push({ clock: core.clock, at: this.#options.time.host.now(), mutations });
     turn.isClaimed ||= output.isClaimed;
+    turn.needsFlush ||= output.needsFlush === true;
     for (const message of output.messages) turn.messages.push(message);
     for (const reply of output.replies) {
       const isEarly = reply.mayOvertake === true && !isTraceKept && clocks === null;
@@ -473,6 +476,7 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
         { transactions, events, operations, clock },
         isIdle && isClaimed,
       );
+      if (turn.needsFlush) this.#options.store.flushSkipped();
     } catch (error) {
       this.#fail(error);
       return;

@@ -56,6 +56,7 @@ export class Outbox<Body extends Tagged> {
   #sent = 0;
   #mutations: readonly Mutation[] = none;
   #isClaimed = false;
+  #needsFlush = false;
   #messages: readonly OutgoingMessage<Body>[] = none;
   #replies: readonly Reply[] = none;
   #events: readonly Emitted[] = none;
@@ -109,7 +110,9 @@ export class Outbox<Body extends Tagged> {
     this.#replies = none;
     this.#events = none;
     this.#operations = none;
-    return output;
+    if (!this.#needsFlush) return output;
+    this.#needsFlush = false;
+    return { ...output, isClaimed: true, needsFlush: true };
   }
 
   /** Emits a local event. A function as its detail is called only if the event is seen. */
@@ -171,6 +174,11 @@ export class Outbox<Body extends Tagged> {
   save(mutation: Mutation, isClaimed = true): void {
     this.#mutations = added(this.#mutations, mutation);
     this.#isClaimed ||= isClaimed;
+  }
+
+  /** Nothing of this step leaves before the log is flushed, even if the host otherwise skips flushes. */
+  requireFlush(): void {
+    this.#needsFlush = true;
   }
 
   logOperation(line: unknown): void {

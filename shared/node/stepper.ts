@@ -39,6 +39,7 @@ const corrected = (input: NodeInput, wallCorrection: TimeMs): NodeInput =>
 const joined = (a: NodeOutput, b: NodeOutput): NodeOutput => ({
   mutations: [...a.mutations, ...b.mutations],
   isClaimed: a.isClaimed || b.isClaimed,
+  ...((a.needsFlush ?? b.needsFlush) && { needsFlush: true }),
   messages: [...a.messages, ...b.messages],
   replies: [...a.replies, ...b.replies],
   events: [...a.events, ...b.events],

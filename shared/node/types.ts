@@ -7,7 +7,7 @@
  * 2. Make an output's `mutations` durable, and save the clock, before any of its messages and replies leave, and before
  *    any message or reply of a later output leaves. Several outputs may share one commit. If none of them `isClaimed`,
  *    they may leave during its flush. Later outputs still wait for that flush. A reply that `mayOvertake` needs only
- *    the clock to be saved.
+ *    the clock to be saved. A host that is set to skip flushes still flushes its whole log for an output that `needsFlush`.
  * 3. If the commit fails, stop: send nothing more, acknowledge nothing more, and never retry it.
  * 4. Number the events (life, seq) in the order in which they come, and store them before the messages leave.
  * 5. Pass a `tick` at the latest when `deadline` is reached. An early or extra tick is harmless.
@@ -141,6 +141,8 @@ export interface NodeOutput<Body = Tagged> {
   readonly mutations: readonly Mutation[];
   /** True when a message or reply may say that the mutations are durable. */
   readonly isClaimed: boolean;
+  /** Present when a message relies on all mutations so far surviving a power cut, whatever the host's policy. */
+  readonly needsFlush?: true;
   readonly messages: readonly OutgoingMessage<Body>[];
   readonly replies: readonly Reply[];
   readonly events: readonly Emitted[];

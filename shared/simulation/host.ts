@@ -264,6 +264,8 @@ export class SimulatedHost {
     const problem = this.#disk.problemOf("write");
     if (problem !== null) return this.#owner.commitFailed(this, problem);
     const { clock } = this.core;
+    if (!this.#disk.isSynced && outputs.some(({ needsFlush }) => needsFlush))
+      return this.#flush(outputs, clock);
     if (mutations === 0 || !this.#disk.isSynced) {
       this.#disk.commit(outputs, clock, false);
       return this.#release(outputs);

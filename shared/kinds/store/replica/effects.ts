@@ -109,6 +109,10 @@ export class OutboxEffects implements ReplicationEffects {
     this.#out.record(record);
   }
 
+  requireFlush(): void {
+    this.#out.requireFlush();
+  }
+
   send(to: NodeId, message: ReplicationMessage, about: About): MessageId {
     const isMarked =
       this.#strong.charter !== null && (message.kind === "TOPOLOGY" || message.kind === "TOPOLOGY_ACK");

@@ -52,6 +52,8 @@ export interface ReplicationEffects {
   append(entry: Omit<LogEntry, "index" | "clock" | "at">): void;
   /** Makes this record durable before anything else of this step leaves. */
   record(record: ReplicationRecord): void;
+  /** Makes all records so far survive a power cut before anything of this step leaves, also with sync "off". */
+  requireFlush(): void;
   send(to: NodeId, message: ReplicationMessage, about: About): MessageId;
   /** Answers a client of this node and emits "reply". `mayOvertake`: the answer relies on durable records only. */
   reply(request: RequestId, about: About, outcome: OperationOutcome, mayOvertake?: boolean): void;

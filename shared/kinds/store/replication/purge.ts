@@ -11,6 +11,9 @@
  * comes back with its old disk, it quarantines its data when something was purged without it (see
  * rebalance/missed-purges).
  *
+ * A node flushes its log before it agrees, also with sync "off". Otherwise a power cut could take its tombstone, and
+ * leave the value that the others have forgotten.
+ *
  * Nothing is purged either while so few nodes run that decommissioned ones could restart without meeting them.
  *
  * A tombstone also keeps the idempotency records of the requests that wrote the key. A retry is promised to be
@@ -146,6 +149,7 @@ export class TombstonePurge implements ReplicationPart {
       case "PRUNE_ASK": {
         const { batch, members, items } = message;
         const agreed = this.#agreed(fx, members, items);
+        if (agreed.length > 0) fx.requireFlush();
         const differing = items.filter(([key, digest]) => this.#isOther(key, digest)).map(([key]) => key);
         fx.send(
           from,
@@ -275,6 +279,7 @@ export class TombstonePurge implements ReplicationPart {
     const { store, purges: history } = this.#options;
     const purges = history.after(items.map(([key]) => merge(store.get(key).context, store.purged(key))));
     history.learn(fx, purges);
+    fx.requireFlush();
     const go = { kind: messages[purgeKind].go, members, items, purges };
     for (const member of members) if (member !== this.#options.node) fx.send(member, go, internal);
     this.#carryOut(fx, purgeKind, members, items);

@@ -86,6 +86,8 @@ export class Effects implements ReplicationEffects {
     this.records.push(record);
   }
 
+  requireFlush(): void {}
+
   send(to: NodeId, message: ReplicationMessage): MessageId {
     this.clock = tick(this.clock, this.#node);
     const id = asMessageId(`m${++this.#messages}`);

@@ -228,6 +228,7 @@ export class Group {
       logIndex: 0,
       rare: this.#options.rare,
       nextCounter: (floor) => floor + 1,
+      requireFlush: () => undefined,
       local: (name, _about, told) => {
         const detail = typeof told === "function" ? told() : told;
         this.events.push({ node, name, detail });
