@@ -217,7 +217,7 @@ function noteEndOfDecommission({ node, core, extension, storage: { store } }: St
     store.decommission = { phase: "done" };
     return;
   }
-  const reason = `The decommission of ${node} has failed, because ${why}. It stays a member: check the others with "lightcone cluster status", then try again.`;
+  const reason = `The decommission of ${node} has failed, because ${why}. It stays a member, so keep its data directory. Check the others with "lightcone cluster status", then try again.`;
   store.decommission = { phase: "failed", reason };
   tellNotice(reason, { event: "decommission-failed" });
 }

@@ -138,4 +138,48 @@ export const startCores: readonly BrokenCore[] = [
     breaks: "last",
     within: 5,
   },
+  {
+    name: "start-trusts-an-empty-owner",
+    rule: "an owner is no witness for a range that nobody has sent to it",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/rebalance/driver.ts",
+        find: "unsourced.length === 0",
+        put: "true",
+      },
+    ],
+    scenario: "empty-replacement-is-no-witness",
+    breaks: "operations",
+    within: 5,
+  },
+  {
+    name: "leave-without-held-rows",
+    rule: "a leaving node hands over the held rows that no purge can cover",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/rebalance/rebalancer.ts",
+        find: "this.#wantsToLeave = true;",
+        put: "",
+      },
+    ],
+    scenario: "leave-with-held-rows",
+    breaks: "operations",
+    within: 5,
+  },
+  {
+    name: "leave-ends-while-sending",
+    rule: "a leave ends only when the node has sent its own keys, also with R + W ≤ N",
+    edits: [{ file: "shared/kinds/store/replication/rebalance/driver.ts", find: " && !isSending", put: "" }],
+    scenario: "leave-with-weak-quorums",
+    breaks: "event",
+    within: 5,
+  },
+  {
+    name: "purge-without-a-flush",
+    rule: "a node flushes before it agrees to a purge",
+    edits: [{ file: "shared/node/outbox.ts", find: "this.#needsFlush = true;", put: "" }],
+    scenario: "power-cut-after-a-purge",
+    breaks: "operations",
+    within: 5,
+  },
 ];

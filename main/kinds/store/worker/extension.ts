@@ -132,7 +132,7 @@ const leaveAdvice = (
     const { outcome, voteWarning } = replica.leave!.end!;
     if (outcome === "left")
       return voteWarning === null ? null : "a Raft group has no quorum without its vote";
-    return "the other nodes have not taken over its keys";
+    return replica.leave!.withholding ?? "the other nodes have not taken over its keys";
   },
   noticesOfLeave() {
     const { advice = null, voteWarning = null } = replica.leave?.end ?? {};

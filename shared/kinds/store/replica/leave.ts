@@ -9,8 +9,12 @@
  *   the others would go on without its keys and answer "not found". To them it is a node that is down.
  * - `stopped`: all other nodes have left or are leaving too, so there is nobody to wait for. The node keeps its place
  *   and its keys for the next start. A node without keys also stops like this instead of failing.
+ *
+ * A node that withholds keys after a recovery has not left while it does so, because they may be the last copies.
  */
 import type { NodeId, TimeMs } from "../../../ids.ts";
+import { listed } from "../../../text/listed.ts";
+import { plural } from "../../../text/phrases.ts";
 import type { ReplicationEffects } from "../replication/effects.ts";
 import { hasData, isCounted, type TopologyRecord } from "../replication/rebalance/records.ts";
 import { aboutTopology } from "../replication/rebalance/about.ts";
@@ -94,8 +98,23 @@ export class Leave {
 
   /** What the operator must know if the process ends now; null when the others have all keys. */
   get advice(): string | null {
+    const { withholding } = this;
+    if (withholding !== null)
+      return `${this.#options.node} has not left the cluster, because ${withholding}. Keep its data directory.`;
     if (this.#isHandedOver && this.#hints === 0) return null;
     return `${this.#options.node} has not left the cluster: ${this.#obstacle}. Keep its data folder. Start it again and repeat the leave, or take it out if its copies may be lost.`;
+  }
+
+  /** Why the node's withheld keys keep it from leaving, and what to do, to follow "because"; null without such keys. */
+  get withholding(): string | null {
+    const { start, topology } = this.#options.parts;
+    if (start.withheld === 0) return null;
+    const absent = this.#staying.filter((node) => !topology.reachable.includes(node));
+    const step =
+      absent.length === 0
+        ? "Let it finish its resync first"
+        : `Start ${listed(absent)} first, or evict a node that is gone for good with "lightcone cluster evict ${absent[0]}"`;
+    return `it withholds ${plural(start.withheld, "key")} of which it may have the only replica. ${step}`;
   }
 
   get progress(): { unsent: number; keys: number; hints: number; waitingFor: readonly NodeId[] } {
@@ -209,19 +228,26 @@ export class Leave {
 
   #nextRound(): void {
     const { fx, parts } = this.#options;
-    const { records, handover, topology, missed } = parts;
+    const { records, handover, topology, missed, start } = parts;
     this.#roundAt = fx.now + roundTime;
     this.#rounds += 1;
     const hints = this.#hints;
     this.#fewestHints = Math.min(this.#fewestHints, hints);
-    const progress = [records.epoch, handover.sent, this.#fewestHints, ...this.#handedOver.values()].join();
+    const own = [handover.sent, this.#fewestHints, start.withheld];
+    const progress = [records.epoch, ...own, ...this.#handedOver.values()].join();
     this.#stalledRounds = progress === this.#lastProgress ? this.#stalledRounds + 1 : 0;
     this.#lastProgress = progress;
     if (this.#stalledRounds === 0 && !this.#isHandedOver) fx.local("leave-progress", internal, this.progress);
     for (const to of topology.reachable)
       fx.send(
         to,
-        { kind: "TOPOLOGY", epoch: records.epoch, records: records.all, ...missed.wireFields },
+        {
+          kind: "TOPOLOGY",
+          epoch: records.epoch,
+          records: records.all,
+          ...missed.wireFields,
+          ...start.wireFields,
+        },
         aboutTopology,
       );
   }
@@ -238,13 +264,15 @@ export class Leave {
 
   get #result(): Pick<LeaveEnd, "outcome" | "advice"> {
     const { node, parts } = this.#options;
-    const isEmpty = parts.store.all.size === 0 && this.#hints === 0;
+    const isEmpty = parts.store.all.size === 0 && this.#hints === 0 && parts.start.withheld === 0;
     if (this.#staying.length === 0 || (!this.#hadKeys && this.#own.phase !== "left")) {
       const advice = `No running node stays to take over the keys of ${node}. Keep its data folder for the next start.`;
       return { outcome: "stopped", advice: isEmpty ? null : advice };
     }
     const { advice } = this;
     if (advice === null) return { outcome: "left", advice };
+    // A node that was still joining keeps nobody waiting.
+    if (this.#isHandedOver && this.#hints === 0) return { outcome: "stopped", advice };
     if (!isEmpty) return { outcome: "failed", advice };
     return {
       outcome: "stopped",

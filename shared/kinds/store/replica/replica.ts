@@ -234,7 +234,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   }
 
   /** Null until the node is asked to leave. */
-  get leave(): Pick<Leave, "end" | "advice" | "progress"> | null {
+  get leave(): Pick<Leave, "end" | "advice" | "progress" | "withholding"> | null {
     return this.#leave;
   }
 

@@ -342,6 +342,26 @@ export interface Purges {
   readonly lastUnlisted: number;
   /** The contexts of all purged keys, merged. */
   readonly writes: VectorClock;
+  /** Absent in a cluster that never had an unsourced move, and in 0.10.1 and earlier. */
+  readonly unsourced?: UnsourcedMoves;
+}
+
+/** See rebalance/unsourced-moves. */
+export interface UnsourcedMoves {
+  readonly open: readonly UnsourcedMove[];
+  /** For each node, the version of its last unsourced move that a purge has followed. */
+  readonly closed: VectorClock;
+}
+
+export interface UnsourcedMove {
+  /** The node that has joined, left or resynced. */
+  readonly about: NodeId;
+  /** The nodes that counted before the move. */
+  readonly ring: readonly NodeId[];
+  /** The former owners of the ranges that nobody has sent. */
+  readonly without: readonly NodeId[];
+  /** The version of its record during the move. */
+  readonly version: number;
 }
 
 /** The version of each node's record of the ring. Their sum is the epoch. */

@@ -6,6 +6,7 @@
  * waits for, and for which nodes, whenever that changes. So a move that does not continue says why.
  */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
+import type { Ring } from "../../ring/ring.ts";
 import type { ReplicationEffects } from "../effects.ts";
 import type { Message } from "../messages.ts";
 import { isReachable } from "../reach.ts";
@@ -133,12 +134,15 @@ export class MoveDriver {
     const mayEnd = phase === "rebuilding" && former.length === 0 && agreement.isEnough;
     const required = mayEnd ? this.#options.start.awaitedSuppliers : former;
     const unplaced = this.#options.zoneChanges.awaitedBy(record, (each) => isReachable(view, node, each));
+    // The other owners may be enough for the quorums, but only this node can send a write that it alone has.
+    const isSending = about === node && phase === "leaving" && !hasAgreed(node);
     const awaited = unplaced.length > 0 ? unplaced : required;
     const { isEnough, missing } = awaited.length === 0 ? agreement : { isEnough: false, missing: awaited };
     if (!isEnough) move.waitUntil = Infinity;
     else if (move.waitUntil === Infinity) move.waitUntil = fx.now + config.requestTimeout;
     const mayBringOldKeys = phase === "joining" && record.holds === "all" && !this.#options.hasExchanged();
-    const isReady = missing.length === 0 || (isEnough && fx.now >= move.waitUntil && !mayBringOldKeys);
+    const isOverdue = isEnough && fx.now >= move.waitUntil && !mayBringOldKeys && !isSending;
+    const isReady = missing.length === 0 || isOverdue;
     const ahead = isCollector ? this.#ahead(move) : [];
     // Nodes that bootstrap a cluster wait for each other, and the last node of a cluster has no node to which it could
     // leave its keys.
@@ -154,6 +158,7 @@ export class MoveDriver {
         // The lists of a rebuild name only the other owners, but the node's own copies are lost too.
         const isLost = phase === "rebuilding" && !isReturning(record);
         this.#tracePossibleLoss(fx, isLost ? lists.map((list) => [...list, about]) : lists);
+        if (!isReturning(record)) this.#noteIfUnsourced(fx, record, before, lists, hasAgreed);
       }
       this.#options.raise(fx, phaseAfter(phase), about);
     } else if (isReady) this.#trace(fx, move, "waiting", ahead);
@@ -181,6 +186,27 @@ export class MoveDriver {
       return;
     this.losses.push(nodes);
     fx.local("may-be-lost", internal, { nodes });
+  }
+
+  /** See ./unsourced-moves. A range counts only if one of its former owners may still bring its keys. */
+  #noteIfUnsourced(
+    fx: ReplicationEffects,
+    { node: about, version }: TopologyRecord,
+    before: Ring,
+    lists: readonly (readonly NodeId[])[],
+    hasAgreed: (owner: NodeId) => boolean,
+  ): void {
+    const { node, records, start, witnesses, purges } = this.#options;
+    const isSource = (owner: NodeId): boolean =>
+      hasAgreed(owner) &&
+      hasData(records.get(owner)!) &&
+      !(owner === node ? start.isPartial : witnesses.hasGoneBack(owner));
+    const unsourced = lists.filter(
+      (list) => !list.some(isSource) && list.some((owner) => !isEvicted(records.get(owner)!)),
+    );
+    if (unsourced.length === 0) return;
+    const without = [...new Set([about, ...unsourced.flat()])].sort();
+    purges.addUnsourced(fx, { about, version, ring: before.nodes, without });
   }
 
   #moveOf(record: TopologyRecord): Move {

@@ -49,6 +49,11 @@ export class HeldRows {
     return this.#rows.size === 0;
   }
 
+  /** The number of keys with held rows. */
+  get size(): number {
+    return this.#rows.size;
+  }
+
   get isReviewing(): boolean {
     return this.#review !== null && !this.isEmpty;
   }

@@ -95,6 +95,11 @@ export class Placements {
     return this.#everybody;
   }
 
+  /** The zones of all nodes, also of those that have left; undefined for a node without a zone. */
+  get zones(): Zones | undefined {
+    return this.#usesZones ? zonesIn(this.#records.all) : undefined;
+  }
+
   of(key: Key, n: number): Placement {
     this.#refresh();
     const replicas = Math.min(n, this.#everybody.nodes.length);
@@ -159,7 +164,7 @@ export class Placements {
     this.#known = [];
     this.#stable = new Map();
     const nodes = all.filter(isCounted).map(({ node }) => node);
-    const zones = this.#usesZones ? zonesIn(all) : undefined;
+    const { zones } = this;
     this.#ring = Ring.of(nodes, this.#virtualNodes, zones);
     const present = all.filter(({ phase }) => phase !== "left").map(({ node }) => node);
     this.#everybody =

@@ -9,9 +9,11 @@
  */
 import type { KeyState } from "../../../../clock/dotted.ts";
 import { emptyClock, merge, type VectorClock } from "../../../../clock/vector-clock.ts";
+import { none } from "../../../../lists.ts";
 import type { ReplicationEffects } from "../effects.ts";
 import type { KeyStore } from "../key-store.ts";
-import type { Purges, StoredPurges } from "../types.ts";
+import type { Purges, StoredPurges, UnsourcedMove } from "../types.ts";
+import { allClosed, mergeUnsourced } from "./unsourced-moves.ts";
 
 const noPurges: Purges = { last: 0, lastUnlisted: 0, writes: emptyClock };
 
@@ -40,14 +42,25 @@ export class PurgeHistory {
     return this.#known.last;
   }
 
+  /** See ./unsourced-moves. */
+  get unsourced(): readonly UnsourcedMove[] {
+    return this.#known.unsourced?.open ?? none;
+  }
+
   get wireFields(): { readonly purges?: Purges } {
-    return this.last === 0 ? {} : { purges: this.#known };
+    return this.last === 0 && this.unsourced.length === 0 ? {} : { purges: this.#known };
   }
 
   /** The history after a purge of keys with these contexts. */
   after(contexts: readonly VectorClock[]): Purges {
     const writes = contexts.reduce((all, context) => merge(all, context), this.#known.writes);
-    return { ...this.#known, last: this.last + 1, writes };
+    const { unsourced } = this.#known;
+    return {
+      ...this.#known,
+      last: this.last + 1,
+      writes,
+      ...(unsourced && { unsourced: allClosed(unsourced) }),
+    };
   }
 
   /** Counts a purge of 0.8.0 or earlier, which has no number and does not list its writes. */
@@ -55,15 +68,22 @@ export class PurgeHistory {
     this.learn(fx, { ...noPurges, last: this.last + 1, lastUnlisted: this.last + 1 });
   }
 
+  addUnsourced(fx: ReplicationEffects, move: UnsourcedMove): void {
+    this.learn(fx, { ...noPurges, unsourced: { open: [move], closed: emptyClock } });
+  }
+
   learn(fx: ReplicationEffects, received: unknown): void {
     if (!isPurges(received)) return;
     const { last, lastUnlisted, writes } = this.#known;
     const hasMore = Object.entries(received.writes).some(([actor, count]) => count > (writes[actor] ?? 0));
-    if (!hasMore && received.last <= last && received.lastUnlisted <= lastUnlisted) return;
+    const unsourced = mergeUnsourced(this.#known.unsourced, received.unsourced);
+    const isKnown = !hasMore && received.last <= last && received.lastUnlisted <= lastUnlisted;
+    if (isKnown && unsourced === this.#known.unsourced) return;
     this.#known = {
       last: Math.max(last, received.last),
       lastUnlisted: Math.max(lastUnlisted, received.lastUnlisted),
       writes: merge(writes, received.writes),
+      ...(unsourced && { unsourced }),
     };
     this.save(fx);
   }

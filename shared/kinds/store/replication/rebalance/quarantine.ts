@@ -58,6 +58,11 @@ export class Quarantine {
     return this.#isMarked && !this.#isDropping;
   }
 
+  /** The number of keys that may still be taken back. */
+  get size(): number {
+    return this.hasData ? this.#keys.size : 0;
+  }
+
   /** Quarantines the old keys of the node, by default all, in addition to those that were quarantined before. */
   take(fx: ReplicationEffects, isOld: (key: Key, state: KeyState) => boolean = () => true): void {
     this.#hints.dropAll(fx);

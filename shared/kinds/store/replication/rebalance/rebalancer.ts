@@ -67,6 +67,8 @@ export class Rebalancer implements ReplicationPart {
   readonly #orphans = new Map<NodeId, TimeMs>();
   /** The records and members among which orphans were last looked for. */
   #checked: { readonly revision: number; readonly audience: readonly NodeId[] } | null = null;
+  /** True from the request to leave. The leave itself may have to wait for a resync. */
+  #wantsToLeave = false;
   #isLeaving = false;
   /** True when this life has exchanged records with another node. */
   #hasExchanged = false;
@@ -211,6 +213,11 @@ export class Rebalancer implements ReplicationPart {
   }
 
   leave(fx: ReplicationEffects): void {
+    if (!this.#wantsToLeave) {
+      this.#wantsToLeave = true;
+      if (this.#options.start.hasOldKeys) this.tick(fx);
+    }
+    if (this.#hasKeysThatCannotMove) return;
     const own = this.#own;
     this.#isLeaving = true;
     if (own === undefined || this.#successors().length === 0) return;
@@ -302,6 +309,7 @@ export class Rebalancer implements ReplicationPart {
         this.#transition,
         (node) => this.#broadcast.agrees(node),
         this.#bootstrap.isSearching,
+        this.#wantsToLeave,
       );
     for (let before = -1; before !== records.revision && !start.isAsking && !held.isReviewing;) {
       before = records.revision;
@@ -330,6 +338,17 @@ export class Rebalancer implements ReplicationPart {
 
   get #own(): TopologyRecord | undefined {
     return this.#options.records.get(this.#options.node);
+  }
+
+  /**
+   * A node hands over neither withheld keys, nor any key during its resync. They may be the last copies, so its leave
+   * begins only when that is over.
+   */
+  get #hasKeysThatCannotMove(): boolean {
+    const { start, store } = this.#options;
+    const own = this.#own;
+    if (own === undefined || !isCounted(own)) return false;
+    return start.withheld > 0 || (!hasData(own) && store.all.size > 0);
   }
 
   /** Reachable nodes that could take over from this node. */

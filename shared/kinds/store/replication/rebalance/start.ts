@@ -8,7 +8,8 @@
  * A key is quarantined only if a witness (./witnesses) owns it, and so sends it again if it still exists. That is why a
  * single node keeps its data, and so do nodes that are restored together. It is taken back if its witnesses are lost.
  *
- * After `rebuild`, the same rules apply to each held row (./held-rows), but the node takes writes meanwhile.
+ * After `rebuild`, the same rules apply to each held row (./held-rows), but the node takes writes meanwhile. A node
+ * that leaves cannot wait for the other owners, so it takes back the rows that no missed purge can cover.
  *
  * After a change of the ring's settings, any node may have a key. So the refill waits until the nodes that have not
  * sent their keys are too few to have acknowledged a write among themselves.
@@ -29,6 +30,7 @@ import type { Quarantine } from "./quarantine.ts";
 import { canRefill, hasData, isCounted, isEvicted, type Records, type TopologyRecord } from "./records.ts";
 import type { RefillMark, RingSettings, StartDecision } from "./start-decision.ts";
 import type { Transition } from "./transitions.ts";
+import { mayLackAfter } from "./unsourced-moves.ts";
 import type { Witnesses } from "./witnesses.ts";
 
 interface StartOptions extends Pick<PartOptions, "node" | "config" | "store"> {
@@ -90,6 +92,17 @@ export class Start {
     return this.isAsking || !this.#options.held.isEmpty || this.#options.quarantine.hasData;
   }
 
+  /** The number of these keys. */
+  get withheld(): number {
+    const { store, held, quarantine } = this.#options;
+    return held.size + quarantine.size + (this.isAsking ? store.all.size : 0);
+  }
+
+  /** True while the node lacks or withholds keys of its own ranges. */
+  get isPartial(): boolean {
+    return this.hasGoneBack || (!this.#options.held.isEmpty && this.#isOwnKeyWaiting);
+  }
+
   /** True while the node has an older state of its data, or a part of it. */
   get hasGoneBack(): boolean {
     return this.#mark?.cause !== undefined;
@@ -110,9 +123,7 @@ export class Start {
 
   /** To send together with records. */
   get wireFields(): { readonly purges: Purges; readonly hasGoneBack?: true } {
-    const { purges, held } = this.#options;
-    const isPartial = this.hasGoneBack || (!held.isEmpty && this.#isOwnKeyWaiting);
-    return { purges: purges.known, ...(isPartial && { hasGoneBack: true }) };
+    return { purges: this.#options.purges.known, ...(this.isPartial && { hasGoneBack: true }) };
   }
 
   /** The peers that this node waits for while it is asking. */
@@ -171,14 +182,16 @@ export class Start {
     transition: Transition,
     agrees: (node: NodeId) => boolean,
     isSearching: boolean,
+    wantsToLeave: boolean,
   ): void {
-    const { witnesses, held, quarantine, records, audience } = this.#options;
+    const { witnesses, held, quarantine, records, purges, audience } = this.#options;
     if (this.isAsking || !held.isEmpty) witnesses.ask(fx, agrees);
     // The cluster may consist of nodes that the folder does not know as members.
     const mayFindCluster = isSearching && !witnesses.hasAnyAnswered;
     if (this.isAsking) this.#checkStoredKeys(fx, transition, mayFindCluster);
     if (this.isAsking) return;
-    const facts = [records.revision, witnesses.revision, mayFindCluster, ...audience()].join();
+    const revisions = [records.revision, witnesses.revision, purges.unsourced.length];
+    const facts = [...revisions, mayFindCluster, wantsToLeave, ...audience()].join();
     if (facts !== this.#reviewed) {
       this.#reviewed = facts;
       this.#isOwnKeyWaiting = false;
@@ -187,7 +200,7 @@ export class Start {
         this.restoreLastCopies(fx);
     }
     if (held.isEmpty) return;
-    held.tick(fx, this.#judgeOfHeldRows(mayFindCluster && !records.all.some(canRefill)));
+    held.tick(fx, this.#judgeOfHeldRows(mayFindCluster && !records.all.some(canRefill), wantsToLeave));
     if (held.isEmpty) this.#add(fx, { oldKeys: "kept", ...this.#findings });
   }
 
@@ -201,22 +214,26 @@ export class Start {
       this.#add(fx, { mayLackWrites: true, ...(!quarantine.hasData && { oldKeys: "kept" }) });
   }
 
-  #judgeOfHeldRows(isRingUnknown: boolean): (row: HeldRow) => Fate {
+  #judgeOfHeldRows(isRingUnknown: boolean, wantsToLeave: boolean): (row: HeldRow) => Fate {
     const { node, witnesses, audience } = this.#options;
     const holdersOf = this.#holdersOn(this.#ring);
     // With R + W ≤ N, a resync ends without the owners that are down. Anti-entropy brings their keys later.
     const hasTold = (peer: NodeId): boolean =>
       witnesses.isWitness(peer) &&
       (witnesses.hasSupplied(peer) || (hasData(this.#own) && audience().includes(peer)));
+    const mayHandOver = wantsToLeave && hasData(this.#own) && witnesses.hasAnyWitness;
     return ({ key, state, lastPurge }) => {
+      const mayBePurged = (): boolean => witnesses.purgedSince(lastPurge)?.(state) === true;
       // A peer that was resynced while this row was held back may lack the key for just that reason.
       const holders = holdersOf(key).filter((holder) => !witnesses.hasLostData(holder));
       if (holders.some(hasTold)) {
-        if (witnesses.purgedSince(lastPurge)?.(state) !== true) return "keep";
+        if (!mayBePurged()) return "keep";
         this.#findings = { ...this.#findings, ...this.#setAside };
         return "drop";
       }
-      if (isRingUnknown || holders.some((peer) => witnesses.isSource(peer) || witnesses.isSilent(peer))) {
+      const mayBeTold =
+        isRingUnknown || holders.some((peer) => witnesses.isSource(peer) || witnesses.isSilent(peer));
+      if (mayBeTold && (!mayHandOver || mayBePurged())) {
         this.#isOwnKeyWaiting ||= holders.includes(node);
         return "wait";
       }
@@ -226,7 +243,7 @@ export class Start {
   }
 
   #checkStoredKeys(fx: ReplicationEffects, transition: Transition, mayFindCluster: boolean): void {
-    const { witnesses, store, quarantine } = this.#options;
+    const { witnesses, store, quarantine, purges } = this.#options;
     this.#isLate = fx.now >= this.#lateAt;
     if (this.#unheard.length > 0 || mayFindCluster) return;
     const { lastPurge = 0, ...checked } = this.#mark!;
@@ -247,7 +264,14 @@ export class Start {
     const isOld = (key: Key, state: KeyState): boolean =>
       hasMissed && mayBePurged(state) && this.#hasWitness(holders(key));
     const isOutdated = hasMissed && this.#hasWitness(ring.nodes);
-    this.#add(fx, isOutdated ? this.#setAside : { oldKeys: "kept" });
+    const keepsLastCopy =
+      hasMissed &&
+      purges.unsourced.length > 0 &&
+      store.all.entries().some(([key, state]) => mayBePurged(state) && !isOld(key, state));
+    this.#add(fx, {
+      ...(isOutdated ? this.#setAside : { oldKeys: "kept" }),
+      ...(keepsLastCopy && { mayLackWrites: true }),
+    });
     if (isOutdated) quarantine.take(fx, isOld);
     this.#keep(fx, checked);
     // The new record makes the owners send their keys again at once.
@@ -329,8 +353,16 @@ export class Start {
     return { oldKeys: "set aside", ...(this.#options.witnesses.isPurgeAssumed && { isPurgeAssumed: true }) };
   }
 
-  /** The nodes that have a key if it exists. After a change of the settings, a new owner has it only once it is refilled. */
+  /** The nodes that have a key if it exists. */
   #holdersOn(ring: Ring): (key: Key) => readonly NodeId[] {
+    const { node, config, purges, placements } = this.#options;
+    const ownersOf = this.#ownersOn(ring);
+    const mayLack = mayLackAfter(purges.unsourced, placements, config.n);
+    return (key) => ownersOf(key).filter((owner) => owner === node || !mayLack(owner, key));
+  }
+
+  /** After a change of the settings, a new owner counts only once it has resynced. */
+  #ownersOn(ring: Ring): (key: Key) => readonly NodeId[] {
     const { config, records } = this.#options;
     const former = this.#mark?.formerRing;
     if (former === undefined) return (key) => ring.owners(key, config.n);

@@ -2,7 +2,8 @@
  * What a node that has lost data knows about its peers: which of them can tell a deleted key from a missing one.
  *
  * A witness is a peer that has its data, and has not gone back in time itself. It reports the cluster's purges
- * (./purge-history), and sends the keys that still exist during a resync.
+ * (./purge-history), and sends the keys that still exist during a resync. An owner is no witness for a range that nobody
+ * has sent to it (./unsourced-moves).
  *
  * Nodes of 0.8.0 and earlier purge without reporting it, and 0.9.0 reports nothing before its first purge. Their
  * handshakes are identical, so a probe tells them apart: an outdated proposal to abandon a join. Both ignore the record,
@@ -16,6 +17,7 @@ import type { Message } from "../messages.ts";
 import type { PartOptions } from "../part.ts";
 import type { PurgeHistory } from "./purge-history.ts";
 import { canRefill, hasData, isEvicted, recordIn, type Records, type TopologyRecord } from "./records.ts";
+import { isWithoutAnySource } from "./unsourced-moves.ts";
 import { aboutTopology } from "./about.ts";
 
 interface WitnessOptions extends Pick<PartOptions, "node" | "config"> {
@@ -100,7 +102,18 @@ export class Witnesses {
     return this.#peers.get(node)?.hasLostData === true;
   }
 
+  /** True for a peer that has said that it has only a part of its data, or withholds some. */
+  hasGoneBack(node: NodeId): boolean {
+    return this.#peers.get(node)?.hasGoneBack === true;
+  }
+
+  /** True when the purge history is known to be complete. */
+  get hasAnyWitness(): boolean {
+    return this.#peers.keys().some((node) => this.isWitness(node));
+  }
+
   isWitness(node: NodeId): boolean {
+    if (isWithoutAnySource(this.#options.purges.unsourced, node)) return false;
     const { reportsPurges, hasAnswered, hasSupplied } = this.#peers.get(node) ?? {};
     return reportsPurges !== undefined && (hasAnswered ?? hasSupplied ?? false) && this.isSource(node);
   }

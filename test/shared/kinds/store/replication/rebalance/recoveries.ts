@@ -1,25 +1,36 @@
-/**
- * Simulated recoveries of node A, and their oracle: every intact acknowledged value that was on a surviving disk before
- * the start is served afterwards, unless a client has deleted it. The simulator has no `set-aside/`, so only the rows
- * that `truncate` discards are excused. The oracle reads the disks and the clients' results, and no events.
- */
-import { vi } from "vitest";
-import type { KeyState } from "../../../../../../shared/clock/dotted.ts";
-import type { Key } from "../../../../../../shared/ids.ts";
+/** Simulated recoveries of node A, judged by the oracle of ./last-copies.ts. */
+import { expect } from "vitest";
 import { parseScenario } from "../../../../../../shared/scenario/parse.ts";
-import type { DiskImage } from "../../../../../../shared/simulation/disk.ts";
-import { Machines } from "../../../../../../shared/simulation/machines.ts";
 import { simulate } from "../../../../../../shared/simulation/simulate.ts";
+import { watchLastCopies } from "./last-copies.ts";
 
 export const shapes = {
   "N = 1": { nodes: ["A", "B", "C"], n: 1, r: 1, w: 1 },
   "N = 3": { nodes: ["A", "B", "C"], n: 3, r: 2, w: 2 },
   "R = W = 1": { nodes: ["A", "B", "C"], n: 3, r: 1, w: 1 },
   "five nodes": { nodes: ["A", "B", "C", "D", "E"], n: 3, r: 2, w: 2 },
+  "N = 2": { nodes: ["A", "B", "C", "D", "E"], n: 2, r: 1, w: 1 },
 };
 export const harms = ["rebuild", "salvage", "truncate", "power cut"] as const;
-/** What happens to B and C. */
-export const fates = ["healthy", "late", "gone", "gone during the resync", "damaged", "wiped"] as const;
+/** What happens to B and C. "First" means while A is down. */
+export const fates = [
+  "healthy",
+  "late",
+  "gone",
+  "gone during the resync",
+  "damaged",
+  "wiped",
+  "replaced first",
+  "evicted first",
+] as const;
+/** What the operator does after the start of A, before B and C meet the end of their fate. */
+export const sequels = [
+  "nothing",
+  "A leaves",
+  "A leaves at once",
+  "a node joins",
+  "a node joins, and A leaves",
+] as const;
 
 export interface Recovery {
   readonly shape: keyof typeof shapes;
@@ -27,7 +38,24 @@ export interface Recovery {
   readonly peers: (typeof fates)[number];
   /** A's disk is from before some deletes and their purge. Otherwise it has writes that reached no other replica. */
   readonly missesPurge: boolean;
+  readonly sequel: (typeof sequels)[number];
 }
+
+/** False for the combinations that the node or the command refuses. */
+function isPossible({ shape, harm, peers, sequel }: Recovery): boolean {
+  const { nodes, n, w } = shapes[shape];
+  // A simulated node does not rebuild when it is the only machine.
+  if (harm === "rebuild" && peers === "evicted first" && nodes.length === 3) return false;
+  // A decommission needs N other nodes. With W = 1, a leaving node sends its keys to all that remain.
+  return !sequel.startsWith("A leaves") || nodes.length > n || w === 1;
+}
+
+export const recoveries: readonly Recovery[] = sequels
+  .flatMap((sequel) => harms.map((harm) => ({ sequel, harm })))
+  .flatMap((partial) => fates.map((peers) => ({ ...partial, peers })))
+  .flatMap((partial) => (Object.keys(shapes) as Recovery["shape"][]).map((shape) => ({ ...partial, shape })))
+  .flatMap((partial) => [false, true].map((missesPurge) => ({ ...partial, missesPurge })))
+  .filter(isPossible);
 
 export function play(scenario: object, seed = 1) {
   const parsed = parseScenario(JSON.stringify({ name: "recovery", ...scenario }), "recovery.yaml");
@@ -35,52 +63,92 @@ export function play(scenario: object, seed = 1) {
 }
 
 const keysOf = (prefix: string, length: number) => Array.from({ length }, (_, index) => `${prefix}${index}`);
-const [kept, deleted, lone] = [keysOf("kept", 12), keysOf("deleted", 6), keysOf("lone", 6)];
+const [kept, deleted, lone] = [keysOf("kept", 12), keysOf("deleted", 18), keysOf("lone", 6)];
 const both = (action: (node: string) => object) => ["B", "C"].map(action);
 const puts = (keys: string[], w: number, value = "first") =>
   keys.map((key) => ({ put: { node: "A", key, value, w, context: "blind" } }));
 const withKeys = ["HANDOVER", "REPAIR", "REPAIRED"];
 const dropping = (message: string) => ({ rule: { do: "drop", message, name: message } });
 
-function scenarioOf({ shape, harm, peers, missesPurge }: Recovery, seed: number) {
+/** The steps before the start of A, and the actions after it. */
+function stepsOfFate(fate: Recovery["peers"]): [object[], object[]] {
+  const [kill, restart] = [both((node) => ({ kill: node })), both((node) => ({ restart: node }))];
+  const [wipe, remove] = [both((node) => ({ wipe: node })), both((node) => ({ remove: node }))];
+  // With R + W ≤ N, a resync or an eviction ends without A once A is declared dead.
+  const withoutA = { after: "15s", do: { snapshot: "without A" } };
+  switch (fate) {
+    case "healthy":
+      return [[], []];
+    case "late":
+      return [[{ do: kill }], restart];
+    case "gone":
+      return [[{ do: kill }], remove];
+    case "gone during the resync":
+      return [
+        [{ do: withKeys.map(dropping) }],
+        [...kill, ...withKeys.map((name) => ({ "end-rule": name })), ...remove],
+      ];
+    case "damaged":
+      return [[{ do: [...kill, ...both((node) => ({ disk: { node, rot: 1 } }))] }], restart];
+    case "wiped":
+      return [[{ do: [...kill, ...wipe] }], restart];
+    case "replaced first":
+      return [[{ do: [...kill, ...wipe, ...restart] }, withoutA], []];
+    case "evicted first":
+      return [[{ do: [...kill, ...remove] }, withoutA], []];
+  }
+}
+
+/** A node that has left returns as an empty machine, and one that could not leave returns with its disk. */
+const stepsOfSequel: Record<Recovery["sequel"], object[]> = {
+  nothing: [],
+  "A leaves": [{ after: "12s", do: [{ stop: "A" }, { restart: "A" }] }],
+  "A leaves at once": [{ after: "1ms", do: [{ stop: "A" }, { restart: "A" }] }],
+  "a node joins": [
+    { after: "12s", do: { add: "F" } },
+    { after: "5s", do: { snapshot: "joined" } },
+  ],
+  "a node joins, and A leaves": [
+    { after: "12s", do: { add: "F" } },
+    { after: "5s", do: [{ stop: "A" }, { restart: "A" }] },
+  ],
+};
+
+function scenarioOf({ shape, harm, peers, missesPurge, sequel }: Recovery, seed: number) {
   const { n } = shapes[shape];
   const isCut = harm === "power cut";
-  const [killPeers, restartPeers] = [both((kill) => ({ kill })), both((restart) => ({ restart }))];
-  const removePeers = both((remove) => ({ remove }));
-  const [before, after] = {
-    healthy: [[], []],
-    late: [killPeers, restartPeers],
-    gone: [killPeers, removePeers],
-    "gone during the resync": [
-      withKeys.map(dropping),
-      [...killPeers, ...withKeys.map((name) => ({ "end-rule": name })), ...removePeers],
-    ],
-    damaged: [[...killPeers, ...both((node) => ({ disk: { node, rot: 1 } }))], restartPeers],
-    wiped: [[...killPeers, ...both((wipe) => ({ wipe }))], restartPeers],
-  }[peers] as [object[], object[]];
+  const [before, after] = stepsOfFate(peers);
   const damage = [
     ...(missesPurge ? [{ "old-disk": { node: "A", of: "early" } }] : []),
     { disk: { node: "A", rot: 1 } },
   ];
+  // A start flushes the disk, so the power cut takes only the later writes.
+  const flush = [{ kill: "A" }, { restart: "A" }];
   const steps = [
-    // A start flushes the disk, so the power cut takes only the later writes.
-    ...(isCut ? [{ do: [...puts(["early"], n), { kill: "A" }, { restart: "A" }] }] : []),
+    ...(isCut ? [{ do: [...puts(["early"], n), ...flush] }] : []),
     { after: "1s", do: [...puts([...kept, ...deleted], n), { snapshot: "early" }] },
-    { do: deleted.map((key) => ({ delete: { node: "A", key, w: n } })) },
+    ...(isCut && missesPurge ? [{ do: flush }] : []),
+    { after: "1s", do: deleted.map((key) => ({ delete: { node: "A", key, w: n } })) },
     missesPurge
       ? { after: "10s", do: { snapshot: "purged" } }
       : { do: [dropping("REPLICATE"), ...puts(lone, 1), { "end-rule": "REPLICATE" }] },
     { do: isCut ? [{ disk: { node: "A", tear: true } }, { kill: "A" }] : [{ kill: "A" }, ...damage] },
-    { do: [...before, { snapshot: "harmed" }, { restart: "A" }] },
+    ...before,
+    { do: [{ snapshot: "harmed" }, { restart: "A" }] },
     ...(seed % 2 === 0 ? [{ after: `${seed % 7}ms`, do: [{ kill: "A" }, { restart: "A" }] }] : []),
     ...(isCut ? [{ after: "50ms", do: puts(kept, 1, "second") }] : []),
+    ...stepsOfSequel[sequel],
     ...(after.length > 0 ? [{ after: "3s", do: after }] : []),
     // A node without peers looks for others for 30 s.
-    ...(peers === "gone" ? [{ after: "30s", do: { snapshot: "searched" } }] : []),
+    ...(peers === "gone" || peers === "evicted first"
+      ? [{ after: "30s", do: { snapshot: "searched" } }]
+      : []),
     { when: { settled: true }, within: "60s", do: { snapshot: "settled" } },
     {
       after: "10s",
-      do: ["early", ...kept, ...deleted, ...lone].map((key) => ({ get: { node: "A", key, r: 1 } })),
+      do: ["early", ...kept, ...deleted, ...lone].map((key) => ({
+        get: { node: "A", key, r: 1, as: "reader" },
+      })),
     },
   ];
   const storage = isCut ? { sync: "off" } : { recovery: harm };
@@ -88,52 +156,28 @@ function scenarioOf({ shape, harm, peers, missesPurge }: Recovery, seed: number)
   return { cluster: { ...shapes[shape], virtualNodes: 8, storage, replication }, steps };
 }
 
-function intactValues({ tables, damaged }: DiskImage, harm: Recovery["harm"]): string[] {
-  const rows = [...tables.rows("kv", "keys")];
-  const firstDamage = Math.min(
-    ...rows.filter(({ key }) => damaged.has(key as Key)).map(({ from }) => from!.index),
-  );
-  return rows
-    .filter(({ key, from }) => (harm === "truncate" ? from!.index < firstDamage : !damaged.has(key as Key)))
-    .flatMap(({ key, row }) => (row as unknown as KeyState).versions.map(({ value }) => `${key}=${value}`));
+export const nameOf = ({ harm, peers, shape, missesPurge, sequel }: Recovery): string =>
+  `${harm}, peers ${peers}, ${shape}, ${missesPurge ? "a missed purge" : "last copies"}, then ${sequel}`;
+
+/** A deleted key may return only with a warning, and only if no healthy replica could tell that it was deleted. */
+export function expectRecovery(recovery: Recovery, seed: number) {
+  const { harm, peers, shape } = recovery;
+  const outcome = recover(recovery, seed);
+  const { broken, owed, lost, returned, isWarned } = outcome;
+  expect({ broken, lost }).toEqual({ broken: null, lost: [] });
+  // The other two may leave nothing of a disk.
+  if (harm === "rebuild" || harm === "salvage") expect(owed).not.toEqual([]);
+  const hasReplicas = shape !== "N = 1" && (peers === "healthy" || peers === "late");
+  if (hasReplicas || !isWarned) expect(returned).toEqual([]);
+  return outcome;
 }
 
-/** `lost` are the values that the oracle misses, and `returned` the deleted ones that are served. */
-export function recover(recovery: Recovery, seed: number) {
+function recover(recovery: Recovery, seed: number) {
   const { harm, peers } = recovery;
-  let intact: string[] = [];
-  let startsLeft = harm === "power cut" ? 3 : 2;
-  // oxlint-disable-next-line typescript/unbound-method -- It is called with its object.
-  const { start } = Machines.prototype;
-  using _ = vi.spyOn(Machines.prototype, "start").mockImplementation(function (
-    this: Machines,
-    machine,
-    started,
-  ) {
-    if (machine.node === "A" && --startsLeft === 0) {
-      const surviving = this.all().filter(({ node }) => !peers.startsWith("gone") || !"BC".includes(node));
-      intact = surviving.flatMap(({ disk }) => intactValues(disk.image(), harm));
-    }
-    start.call(this, machine, started);
+  using oracle = watchLastCopies({
+    isTruncated: harm === "truncate",
+    doomed: peers.startsWith("gone") ? ["B", "C"] : [],
   });
   const { record, verdict } = play(scenarioOf(recovery, seed), seed);
-  const [acknowledged, served] = [new Set<string>(), new Set<string>()];
-  for (const {
-    call: { request },
-    answer,
-  } of record.calls) {
-    if (request.kind !== "data" || answer?.ok !== true) continue;
-    if (request.op === "put") acknowledged.add(`${request.key}=${request.value}`);
-    if (request.op === "get") for (const value of answer.values ?? []) served.add(`${request.key}=${value}`);
-  }
-  const owed = [...acknowledged].filter((value) => intact.includes(value) && !value.startsWith("deleted"));
-  return {
-    broken: verdict.broken,
-    owed,
-    lost: owed.filter((value) => !served.has(value)),
-    returned: [...served].filter((value) => value.startsWith("deleted")),
-    isWarned: record.events.some(
-      ({ name, detail }) => name === "may-be-lost" || detail?.["mayLackWrites"] === true,
-    ),
-  };
+  return { broken: verdict.broken, ...oracle.judge(record) };
 }
