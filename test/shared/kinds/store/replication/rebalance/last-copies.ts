@@ -19,6 +19,8 @@ import { type Machine, Machines } from "../../../../../../shared/simulation/mach
 
 const tombstone = "(deleted)";
 
+const keyOf = (value: string) => value.split("=")[0]!;
+
 const valuesOf = (key: string, { versions }: KeyState) =>
   versions.map(({ value }) => `${key}=${value ?? tombstone}`);
 
@@ -139,7 +141,6 @@ export function watchLastCopies({
       if (as !== "reader") continue;
       for (const value of answer.values ?? []) served.add(`${request.key}=${value}`);
     }
-    const keyOf = (value: string) => value.split("=")[0]!;
     const owed = [...acknowledged].filter(
       (value) => !destroyed.has(value) && !mayBeDeleted.has(keyOf(value)),
     );
