@@ -1,47 +1,53 @@
 /**
  * Reads from a damaged node.db whatever SQLite can still read. Each question is asked by itself, so that one that fails
- * does not prevent the next. The file is opened for reading only and stays as it is.
+ * does not prevent the next. The file is opened for reading only and stays as it is. If its header or an inner page is
+ * lost, a repaired copy beside it is read instead (./pages/repaired-copy).
  */
-import { existsSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import Database from "better-sqlite3";
 import { merge, type VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { NodeId } from "../../shared/ids.ts";
 import { parseJson } from "../../shared/text/json.ts";
 import { readAtMost } from "../files/text.ts";
 import { readStoredClock } from "./clocks/stored-clock.ts";
-import {
-  applicationId,
-  checkFormat,
-  checkOwner,
-  databasePath,
-  nodeFormatVersion,
-  type Owner,
-} from "./node-database.ts";
+import { checkFormat, checkOwner, databasePath, nodeFormatVersion, type Owner } from "./node-database.ts";
 import type { StartKinds } from "./node-kinds.ts";
 import { NodeStoreError } from "./node-store-error.ts";
 import { NodeTrace } from "./node-trace.ts";
+import { headerDamage } from "./pages/database-pages.ts";
+import { isNodePage } from "./pages/header.ts";
+import { writeRepairedCopy } from "./pages/repaired-copy.ts";
 
 const pageBytes = 4_096;
-/** Offset of the application id in the first page of a database. */
-const applicationIdAt = 68;
 const walMagic = ["377f0682", "377f0683"];
 /** No node stamps this many events: a higher counter in the trace, which has no checksums, is damage. */
 const counterMax = 2 ** 48;
 
 export class DamagedDatabase {
   /** Null when not even the first page can be read. */
-  readonly database: Database.Database | null;
+  readonly database: Database.Database | null = null;
   readonly #owner: Owner;
+  readonly #copy: string;
 
   /**
    * Throws NodeStoreError "foreign" when nothing says that the file is a node's, or when it belongs to another node.
+   * Without `mayCopy`, nothing is written.
    */
-  constructor(owner: Owner) {
+  constructor(owner: Owner, mayCopy: boolean) {
     this.#owner = owner;
     const path = databasePath(owner.dataDir);
-    this.database = openToRead(path);
+    this.#copy = `${path}-repaired`;
     try {
+      const hasHeader = headerDamage(path) === null;
+      if (hasHeader) this.database = openToRead(path);
       if (this.database === null) assertOurs(path);
+      // The copy's header calls it a node's database, whatever the original is.
+      this.#ask(checkFormat);
+      if (mayCopy) {
+        this.database?.close();
+        const isCopied = writeRepairedCopy(path, this.#copy);
+        this.database = isCopied || hasHeader ? openToRead(isCopied ? this.#copy : path) : null;
+      }
       this.#ask(checkFormat);
       this.#ask((database) => checkOwner(database, owner));
     } catch (error) {
@@ -53,7 +59,7 @@ export class DamagedDatabase {
   /** True for formats from before there was a log: nothing here can read those. */
   get isOld(): boolean {
     const format = this.#ask((database) => database.pragma("user_version", { simple: true }) as number);
-    return format !== undefined && format > 0 && format < nodeFormatVersion;
+    return format !== undefined && format > 0 && format < nodeFormatVersion && this.kinds === null;
   }
 
   /** The entries of table `meta`. */
@@ -85,6 +91,7 @@ export class DamagedDatabase {
 
   close(): void {
     this.database?.close();
+    rmSync(this.#copy, { force: true });
   }
 
   /** Returns undefined when the answer lies where SQLite cannot read, or does not exist. */
@@ -123,12 +130,11 @@ function savedClock(database: Database.Database, node: NodeId): VectorClock | nu
  */
 function assertOurs(path: string): void {
   const page = readAtMost(path, pageBytes);
-  const isNamed = page.length > applicationIdAt + 4 && page.readUInt32BE(applicationIdAt) === applicationId;
   const hasSchema = page.includes("CREATE TABLE trace");
   const isBlank = page.length === pageBytes && page.every((byte) => byte === 0);
   const isLogged =
     existsSync(`${path}-wal`) && walMagic.includes(readAtMost(`${path}-wal`, 4).toString("hex"));
-  if (isNamed || hasSchema || isBlank || isLogged) return;
+  if (isNodePage(page) || hasSchema || isBlank || isLogged) return;
   throw new NodeStoreError(
     "foreign",
     `${path} is not a SQLite database; move it away or choose another --data-dir.`,

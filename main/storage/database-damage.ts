@@ -10,8 +10,11 @@
  */
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import type Database from "better-sqlite3";
-import { databasePath } from "./node-database.ts";
+import { databasePath, nodeFormatVersion } from "./node-database.ts";
+import { readKinds } from "./node-kinds.ts";
+import type { NodeMeta } from "./node-meta.ts";
 import { NodeStoreError } from "./node-store-error.ts";
+import { headerDamage } from "./pages/database-pages.ts";
 
 export const damageNotePath = (dataDir: string) => `${databasePath(dataDir)}-damaged`;
 
@@ -45,6 +48,18 @@ export function checkNoted(dataDir: string, database: Database.Database): void {
   if (!existsSync(damageNotePath(dataDir))) return;
   assertWhole(database);
   rmSync(damageNotePath(dataDir), { force: true });
+}
+
+/** Throws NodeStoreError "damaged". Call it before the database is opened. */
+export function checkHeader(dataDir: string): void {
+  const damage = headerDamage(databasePath(dataDir));
+  if (damage !== null) throw new NodeStoreError("damaged", damage);
+}
+
+/** Throws NodeStoreError "damaged" when the header names an older format, which did not record the kinds of store. */
+export function checkOldFormat(format: number, meta: NodeMeta): void {
+  if (format < nodeFormatVersion && readKinds(meta) !== null)
+    throw new NodeStoreError("damaged", "its header has a wrong format number");
 }
 
 /** Reads the whole file. Throws NodeStoreError "damaged" with the first problem that SQLite finds in any page. */

@@ -27,7 +27,7 @@ import { RealDisk } from "./disk/real-disk.ts";
 import { NodeStoreError } from "./node-store-error.ts";
 import { isFull, refusedAccess } from "./refused-access.ts";
 
-/** Raise it when an older program would read the file wrongly. */
+/** Raise it when an older program would read the file wrongly. Skip the numbers that ./pages/header takes for damage. */
 export const nodeFormatVersion = 4;
 /** The same format, while earlier releases must not start the node (./start-marks). */
 export const unconfirmedFormatVersion = 5;

@@ -9,7 +9,7 @@ import type { TimeMs } from "../../shared/ids.ts";
 import { merge, type VectorClock } from "../../shared/clock/vector-clock.ts";
 import { raised } from "./clocks/raised.ts";
 import { SqliteClockStore } from "./clocks/sqlite-clock-store.ts";
-import { checkNoted, databaseDamage } from "./database-damage.ts";
+import { checkHeader, checkNoted, checkOldFormat, databaseDamage } from "./database-damage.ts";
 import { finishSwap } from "./database-swap.ts";
 import { KeptFiles } from "./kept-files.ts";
 import { type DirectoryLock, lockDirectory } from "./directory-lock.ts";
@@ -111,6 +111,7 @@ function* open(options: OpeningOptions, lock: DirectoryLock): Generator<Recovery
   const reached = new ReachedFile(options.dataDir);
   // Somebody moved the database away so that the node begins anew.
   if (!options.disk.exists(databasePath(options.dataDir))) reached.forget();
+  checkHeader(options.dataDir);
   const { database, format, isNew } = openOrReplaceUnused(options);
   let sql: NodeSql | undefined;
   try {
@@ -122,6 +123,7 @@ function* open(options: OpeningOptions, lock: DirectoryLock): Generator<Recovery
     const onBroken = (error: unknown) => broken.report(error);
     const meta = new NodeMeta(database);
     meta.get("life");
+    checkOldFormat(format, meta);
     const clocks = new SqliteClockStore(database, recovery === "strict" ? "leave" : "set-aside");
     clocks.has(node);
     const trace = new NodeTrace(database, node, options);

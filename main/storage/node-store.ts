@@ -45,6 +45,7 @@ import type { NodeTrace } from "./node-trace.ts";
 import { isFull, remedyFor } from "./refused-access.ts";
 import type { ReachedFile } from "./reached-file.ts";
 import type { LogRecovery, RecoveryProgress } from "./recovery/recovered.ts";
+import { canResync, roomAdvice, roomFor } from "./recovery/room.ts";
 import { DeletesStart } from "./shrinking/deletes-start.ts";
 import { peakOfFiles, shrinkCheckIntervalMs, ShrinkWatch } from "./shrinking/shrink-watch.ts";
 import { copiedBytesMax, isVacuumDue, shortenWal, vacuum } from "./shrinking/vacuum.ts";
@@ -579,9 +580,13 @@ export class NodeStore {
       this.#end("failed");
       if (vanished !== null) throw vanished;
       noteDamage(this.#options.dataDir, error);
-      const { dataDir } = this.#options;
+      const { dataDir, refill } = this.#options;
+      const room =
+        isFull(error) && refill?.mustAskPeers(this.tables) === true
+          ? roomAdvice(roomFor(this.tables), canResync(refill, this.tables))
+          : "Make room, then start the node again.";
       const sentence = isFull(error)
-        ? `The disk is full: the data in ${dataDir} could not be written (${String(error)}); nothing more is acknowledged. Make room, then start the node again.`
+        ? `The disk is full: the data in ${dataDir} could not be written (${String(error)}); nothing more is acknowledged. ${room}`
         : `The data in ${dataDir} could not be written (${String(error)}); nothing more is acknowledged. ${remedyFor(error)}`;
       throw new NodeStoreError("commit_failed", sentence, error);
     }

@@ -14,6 +14,7 @@ import { scratchDir } from "../files/scratch.ts";
 import { TemporaryFolder } from "../files/temporary-folder.ts";
 import { closing } from "../files/with-file.ts";
 import { CopyError, isShortage } from "./copy-error.ts";
+import { writeRepairedCopy } from "./pages/repaired-copy.ts";
 
 export interface QuietDatabase {
   readonly database: Database.Database;
@@ -29,7 +30,13 @@ export function openQuietly(path: string, inUse: boolean): QuietDatabase {
     const database = openToRead(path);
     return { database, close: () => database.close() };
   }
-  const steps = openCopy(path);
+  return copyAtOnce(openCopy(path));
+}
+
+/** Like `openQuietly` for a database that is not in use, with the rows that damage hides from SQLite. */
+export const openRepaired = (path: string): QuietDatabase => copyAtOnce(openCopy(path, true));
+
+function copyAtOnce(steps: Generator<FileCopy, QuietDatabase>): QuietDatabase {
   let step = steps.next();
   while (step.done !== true) {
     try {
@@ -65,7 +72,7 @@ export async function copyQuietly(path: string): Promise<QuietDatabase> {
 type FileCopy = [from: string, to: string];
 
 /** The caller copies each file that is yielded. */
-function* openCopy(path: string): Generator<FileCopy, QuietDatabase> {
+function* openCopy(path: string, repairs = false): Generator<FileCopy, QuietDatabase> {
   const folder = scratchDir();
   let dir: TemporaryFolder | undefined;
   let database: Database.Database | undefined;
@@ -76,7 +83,7 @@ function* openCopy(path: string): Generator<FileCopy, QuietDatabase> {
   try {
     dir = new TemporaryFolder(folder, "lightcone-read-");
     const copy = join(dir.path, "node.db");
-    yield* copyWhole(path, copy);
+    if (!(repairs && writeRepairedCopy(path, copy))) yield* copyWhole(path, copy);
     database = openToRead(copy);
     makeSharedMemory(database);
     return { database, close };

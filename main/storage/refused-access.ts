@@ -38,6 +38,9 @@ export function isFull(error: unknown): boolean {
   return code === "ENOSPC" || code === "EDQUOT" || code === "SQLITE_FULL";
 }
 
+/** Like `isFull`, also for the errors that this one wraps. */
+export const isCausedByFullDisk = (error: unknown): boolean => causes(error).some(isFull);
+
 /** Whether the error means that this user lacks a permission. */
 export function isForbidden(error: unknown): boolean {
   const code = codeOf(error);

@@ -15,8 +15,9 @@
  * that it is known to have used, with its own counter a million higher. The positions of the log and of its entries
  * skip numbers in the same way when nobody knows how far they went.
  */
+import { statSync } from "node:fs";
 import { merge, type VectorClock } from "../../shared/clock/vector-clock.ts";
-import type { Tables } from "../../shared/node/tables/tables.ts";
+import { Tables } from "../../shared/node/tables/tables.ts";
 import type { Position } from "../../shared/node/tables/types.ts";
 import { raised, skippedNumbers } from "./clocks/raised.ts";
 import { SqliteClockStore } from "./clocks/sqlite-clock-store.ts";
@@ -38,6 +39,8 @@ import { isLoss } from "./recovery/describe.ts";
 import { copyIntact, intactTransactions } from "./recovery/intact-copy.ts";
 import { damageBehind, isGivenUp } from "./recovery/recover.ts";
 import { RecoveryError } from "./recovery/recovery-error.ts";
+import { canResync, noRoom, roomFor, roomForUnread } from "./recovery/room.ts";
+import { isCausedByFullDisk } from "./refused-access.ts";
 import { decide, freePosition, writeSnapshot } from "./recovery/settle.ts";
 import { FileSnapshotStore } from "./snapshots/file-snapshot-store.ts";
 import { MemorySnapshotStore } from "./snapshots/memory-snapshot-store.ts";
@@ -69,18 +72,8 @@ interface Beginning {
  */
 export function rescue(options: MemoryOptions, reason: string): string[] {
   const { dataDir, disk, now } = options;
-  const damaged = `SQLite says of it: ${reason}.`;
-  const old = new DamagedDatabase(options);
-  let clock: VectorClock;
-  let lines: readonly string[];
-  try {
-    const beginning = beginningOf(options, old, damaged);
-    clock = raised(beginning.clock, options.node);
-    ({ lines } = beginning);
-    make(options, { ...beginning, clock });
-  } finally {
-    old.close();
-  }
+  const damaged = `The error is: ${reason}.`;
+  const { clock, lines } = prepare(options, damaged);
   decideSwap(disk, dataDir);
   const own = clock[options.node];
   const counted =
@@ -90,7 +83,36 @@ export function rescue(options: MemoryOptions, reason: string): string[] {
   return [`node.db is damaged. ${damaged}`, ...lines, counted, ...finishSwap(disk, dataDir, now())];
 }
 
-function beginningOf(options: MemoryOptions, old: DamagedDatabase, damaged: string): Beginning {
+/** Leaves the new database under another name. */
+function prepare(options: MemoryOptions, damaged: string): Beginning {
+  const { dataDir, node, recovery, refill } = options;
+  let old: DamagedDatabase | undefined;
+  const needs: Needs = {
+    roomBytes: roomForUnread(statSync(databasePath(dataDir)).size),
+    mayResync: canResync(refill, new Tables(0)),
+  };
+  try {
+    old = new DamagedDatabase(options, recovery !== "strict");
+    const found = beginningOf(options, old, damaged, needs);
+    const beginning = { ...found, clock: raised(found.clock, node) };
+    make(options, beginning);
+    return beginning;
+  } catch (error) {
+    if (!isCausedByFullDisk(error)) throw error;
+    unfinishedPath(dataDir);
+    throw noRoom(error, needs.roomBytes, needs.mayResync);
+  } finally {
+    old?.close();
+  }
+}
+
+/** What to say if the disk is full. It is corrected when the rows have been read. */
+interface Needs {
+  roomBytes: number;
+  mayResync: boolean;
+}
+
+function beginningOf(options: MemoryOptions, old: DamagedDatabase, damaged: string, needs: Needs): Beginning {
   if (options.recovery === "strict") throw refusal("strict", damaged);
   if (old.isOld) {
     throw new NodeStoreError(
@@ -100,7 +122,7 @@ function beginningOf(options: MemoryOptions, old: DamagedDatabase, damaged: stri
   }
   const kinds = old.kinds ?? foundKinds(options) ?? { log: "sqlite", base: "sqlite" };
   const isElsewhere = kinds.log === "memory" || (kinds.log === "file" && kinds.base === "file");
-  return isElsewhere ? beside(options, old, kinds) : inside(options, old, kinds, damaged);
+  return isElsewhere ? beside(options, old, kinds) : inside(options, old, kinds, damaged, needs);
 }
 
 const refusal = (why: "strict", damaged: string) =>
@@ -131,7 +153,13 @@ function clockOfFiles({ disk, dataDir, node, cluster, now, schema }: MemoryOptio
 }
 
 /** The log or the snapshots lie in node.db: whatever is to be kept becomes a snapshot in the new one. */
-function inside(options: MemoryOptions, old: DamagedDatabase, kinds: StartKinds, damaged: string): Beginning {
+function inside(
+  options: MemoryOptions,
+  old: DamagedDatabase,
+  kinds: StartKinds,
+  damaged: string,
+  needs: Needs,
+): Beginning {
   const { schema, recovery: mode } = options;
   const snapshots = snapshotsIn(options, old, kinds);
   const base = finished(readBase(snapshots, schema));
@@ -141,6 +169,9 @@ function inside(options: MemoryOptions, old: DamagedDatabase, kinds: StartKinds,
   const asked = { mode, what: "node.db", refill: options.refill };
   const broken = [{ name: "node.db", message: damaged }, ...base.broken];
   const kept = finished(decide(asked, { ...base, broken }, scan, damage));
+  const repairedBytes = old.database === null ? 0 : statSync(old.database.name).size;
+  needs.roomBytes = repairedBytes + roomFor(kept.tables, intactTransactions(snapshots, base, scan));
+  needs.mayResync = canResync(options.refill, kept.tables);
   // If the end cannot be read, nobody knows how far the numbers went.
   const isEndLost = damage.some(({ before }) => before === null || before === reached + 1);
   const leap = isEndLost ? skippedNumbers : 0;
@@ -196,7 +227,9 @@ function scanOf(
   try {
     if (!hasLogTables(database)) return lostLog(after);
     const scan = scanTables(database, owner, after, reached);
-    return isGivenUp(base, scan) ? { ...lostLog(after), damage: [] } : scan;
+    if (!isGivenUp(base, scan)) return scan;
+    // Otherwise a later log existed, and is lost.
+    return reached <= after ? { ...lostLog(after), damage: [] } : lostLog(after);
   } catch (error) {
     if (error instanceof LogError && error.kind !== "io") throw error;
     return lostLog(after);

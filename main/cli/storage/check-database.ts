@@ -4,12 +4,13 @@
  */
 import { statSync } from "node:fs";
 import { asNodeId } from "../../../shared/ids.ts";
-import { plural } from "../../../shared/text/phrases.ts";
+import { asSentence, plural } from "../../../shared/text/phrases.ts";
 import { CopyError } from "../../storage/copy-error.ts";
 import type { LogOwner } from "../../storage/log/transaction-log.ts";
 import { checkFormat } from "../../storage/node-database.ts";
 import { NodeMeta } from "../../storage/node-meta.ts";
 import { NodeStoreError } from "../../storage/node-store-error.ts";
+import { headerDamage } from "../../storage/pages/database-pages.ts";
 import { openQuietly, type QuietDatabase } from "../../storage/quiet-database.ts";
 import { fileReport, type FileReport, type Finding, unreadable, wholeFile } from "./report.ts";
 
@@ -40,6 +41,8 @@ export function checkDatabase(path: string, file: string, inUse: boolean): Check
     advice,
   });
   let opened: QuietDatabase | null = null;
+  const header = inUse ? null : headerDamage(path);
+  if (header !== null) return failed(fileReport(about, "", [finding(asSentence(header))]));
   try {
     opened = openQuietly(path, inUse);
     checkFormat(opened.database);

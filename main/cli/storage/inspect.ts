@@ -7,13 +7,13 @@ import { rowLettersMax } from "../../storage/log/inspect.ts";
 import { refusing } from "../refuse.ts";
 import { isInRange, isWanted, type LogFilter } from "./log-summary.ts";
 import { openLog } from "./open-log.ts";
-import { hasSetAside, isSetAsideFolder, liesInSetAside, setAsideSources } from "./set-aside.ts";
+import { hasSetAside, isSetAsideFolder, setAsideSources } from "./set-aside.ts";
 import { openWithSnapshots, type ReportUnreadable } from "./set-aside-source.ts";
 import { type Source, sourceOfLog, stride, summaryOf } from "./source.ts";
 import { Output } from "../../terminal/output.ts";
 import { tell } from "../../terminal/print.ts";
 import { type Inspected, summaryLines } from "./summary-lines.ts";
-import { targetAt, TargetError } from "./target.ts";
+import { liesInSetAside, targetAt, TargetError } from "./target.ts";
 import { wholeNumber } from "../typed-values.ts";
 
 interface InspectFlags extends LogFilter {

@@ -11,10 +11,10 @@ import type { LogOwner, LogScan } from "../../storage/log/transaction-log.ts";
 import { readKinds } from "../../storage/node-kinds.ts";
 import { NodeMeta } from "../../storage/node-meta.ts";
 import { CopyError } from "../../storage/copy-error.ts";
-import { type QuietDatabase, openQuietly, readQuietly } from "../../storage/quiet-database.ts";
+import { type QuietDatabase, openQuietly, openRepaired, readQuietly } from "../../storage/quiet-database.ts";
 import { ownerIn } from "./check-database.ts";
 import { isSegmentName, scanLogFiles } from "./log-files.ts";
-import { type Target, TargetError } from "./target.ts";
+import { liesInSetAside, type Target, TargetError } from "./target.ts";
 
 export interface ReadableLog {
   readonly path: string;
@@ -76,12 +76,16 @@ function kindIn(path: string, target: Target): LogKind | null {
 
 export const isInUse = ({ dataDir }: Target): boolean => dataDir !== null && isDirectoryInUse(dataDir);
 
+/** A database that was set aside is known to be damaged, so all of it that is intact is read. */
+export const openDatabase = (path: string, target: Target): QuietDatabase =>
+  liesInSetAside(path) && !isInUse(target) ? openRepaired(path) : openQuietly(path, isInUse(target));
+
 async function fromFiles(path: string, isDirectory: boolean): Promise<ReadableLog> {
   return { path, ...(await scanLogFiles(path, isDirectory, () => setImmediate())), close: () => {} };
 }
 
 function fromDatabase(path: string, target: Target): ReadableLog {
-  const opened = attempt(path, () => openQuietly(path, isInUse(target)));
+  const opened = attempt(path, () => openDatabase(path, target));
   try {
     const { database } = opened;
     if (!attempt(path, () => hasLogTables(database))) {

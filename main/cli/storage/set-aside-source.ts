@@ -8,10 +8,9 @@ import { RealDisk } from "../../storage/disk/real-disk.ts";
 import { logFolder } from "../../storage/log/segment-files.ts";
 import { hasLogTables } from "../../storage/log/sqlite-tables.ts";
 import { databasePath } from "../../storage/node-database.ts";
-import { openQuietly } from "../../storage/quiet-database.ts";
 import { type ReadableSnapshot, snapshotInFile, snapshotsInTables } from "../../storage/snapshots/inspect.ts";
 import { mergedRecords } from "./merged-records.ts";
-import { isInUse, logInTables, openLog, type ReadableLog } from "./open-log.ts";
+import { logInTables, openDatabase, openLog, type ReadableLog } from "./open-log.ts";
 import type { Source } from "./source.ts";
 import { snapshotName, type Target } from "./target.ts";
 
@@ -58,7 +57,7 @@ export async function openWithSnapshots(
   const snapshots = files.map((file) => snapshotInFile(new RealDisk(), file, nameOf(file)));
   const path = databaseOf(target);
   const opened =
-    path === null || log?.database ? null : reporting(path, report, () => openQuietly(path, isInUse(target)));
+    path === null || log?.database ? null : reporting(path, report, () => openDatabase(path, target));
   const database = log?.database ?? opened?.database;
   if (path !== null && database !== undefined) {
     reporting(path, report, () => {

@@ -5,10 +5,10 @@
 import { existsSync, readdirSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { logTable, setAsidePrefixes } from "../../storage/log/sqlite-tables.ts";
-import { type QuietDatabase, openQuietly, readQuietly } from "../../storage/quiet-database.ts";
+import { type QuietDatabase, readQuietly } from "../../storage/quiet-database.ts";
 import { setAsideFolder } from "../../storage/set-aside.ts";
 import { type ReadableSnapshot, snapshotsInTables } from "../../storage/snapshots/inspect.ts";
-import { isInUse, logInTables } from "./open-log.ts";
+import { isInUse, logInTables, openDatabase } from "./open-log.ts";
 import {
   databaseOf,
   folderOf,
@@ -20,7 +20,7 @@ import {
   withFilesIn,
 } from "./set-aside-source.ts";
 import type { Source } from "./source.ts";
-import { isDataDirectory, type Target, targetAt, TargetError } from "./target.ts";
+import { isDataDirectory, liesInSetAside, type Target, targetAt, TargetError } from "./target.ts";
 
 interface Item {
   readonly path: string;
@@ -37,12 +37,9 @@ const orderOf = (timedName: string, kind: keyof typeof ranks): string =>
 
 /** The end of an append that was never acknowledged. It is not a log, and no data is missing without it. */
 const tornTail = /Z-log-tail(-\d+)?$/;
-const withinItem = new RegExp(String.raw`[\\/]${setAsideFolder}[\\/]\d{4}-\d\d-\d\dT`);
 
 export const isSetAsideFolder = (path: string): boolean =>
   basename(resolve(path)) === setAsideFolder && !isDataDirectory(path);
-
-export const liesInSetAside = (path: string): boolean => withinItem.test(resolve(path));
 
 const holdsSome = ({ database }: Pick<QuietDatabase, "database">): boolean =>
   setAsidePrefixes(database).length > 0 || snapshotsInTables(database, "", "set aside").length > 0;
@@ -66,7 +63,7 @@ export async function* setAsideSources(path: string, report: ReportUnreadable): 
   const opened: { close(): void }[] = [];
   const itemsInDatabase = (owner: Target, withSnapshots: boolean): Item[] => {
     const file = databaseOf(owner);
-    const copy = file === null ? null : reporting(file, report, () => openQuietly(file, isInUse(owner)));
+    const copy = file === null ? null : reporting(file, report, () => openDatabase(file, owner));
     if (file === null || copy === null) return [];
     const place: DatabasePlace = { database: copy.database, path: file, name: nameFrom(root, file), report };
     const finders = withSnapshots ? [tableItems, snapshotItems] : [tableItems];

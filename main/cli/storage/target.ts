@@ -5,8 +5,9 @@
  * ours with a damaged head: that is what a bad sector leaves, and to call it a foreign file would hide the damage.
  */
 import { existsSync, readdirSync, type Stats, statSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { readAtMost } from "../../files/text.ts";
+import { setAsideFolder } from "../../storage/set-aside.ts";
 import { isSegmentName } from "./log-files.ts";
 
 type TargetKind =
@@ -35,6 +36,10 @@ const partsOfDataDir = ["node.db", "log", "snapshots", "clocks"];
 
 export const isDataDirectory = (path: string): boolean =>
   partsOfDataDir.some((name) => existsSync(join(path, name)));
+
+const withinSetAside = new RegExp(String.raw`[\\/]${setAsideFolder}[\\/]\d{4}-\d\d-\d\dT`);
+
+export const liesInSetAside = (path: string): boolean => withinSetAside.test(resolve(path));
 
 /** Throws TargetError. Symbolic links are followed. */
 export function targetAt(path: string): Target {

@@ -113,6 +113,11 @@ export function readable<Result>(read: () => Result): Result | typeof unreadable
   }
 }
 
+export function holdsVersions(after: Position, records: Buffer, salt: number): boolean {
+  const walk = new Walk(records, salt, 0, 0);
+  return walk.step() === "versions" && walk.next === records.length && positionAt(records, 0) === after;
+}
+
 /** The versions that the log recorded. Damaged records are skipped and reported. */
 export function versionsOf(
   statements: LogStatements,
@@ -124,10 +129,7 @@ export function versionsOf(
   const rows = readable(() => statements.versions.all());
   if (rows === unreadable) return { history, damaged: [0] };
   for (const { after, records } of rows) {
-    const walk = new Walk(records, salt, 0, 0);
-    const isSound =
-      walk.step() === "versions" && walk.next === records.length && positionAt(records, 0) === after;
-    if (isSound) history.add(after, reader.versions(records, 0));
+    if (holdsVersions(after, records, salt)) history.add(after, reader.versions(records, 0));
     else damaged.push(after);
   }
   return { history, damaged };

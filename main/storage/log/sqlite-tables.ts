@@ -9,7 +9,7 @@ import { hasTable } from "../has-table.ts";
 
 export const logTable = "transaction_log";
 export const versionsTable = "transaction_log_versions";
-const headTable = "transaction_log_head";
+export const headTable = "transaction_log_head";
 export const logTables = [logTable, versionsTable, headTable];
 
 const schema = `

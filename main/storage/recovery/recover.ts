@@ -70,8 +70,10 @@ export function* recovery(options: RecoverOptions, loader?: Loader): Generator<R
 }
 
 /** Whether an earlier start discarded this log, but was interrupted before it set the log aside. */
-export const isGivenUp = ({ info, position }: Base, { segments, first }: LogScan) =>
-  info?.replacesLog === true && segments.length > 0 && first <= position;
+export const isGivenUp = (
+  { info, position }: Pick<Base, "info" | "position">,
+  { segments, first }: LogScan,
+) => info?.replacesLog === true && segments.length > 0 && first <= position;
 
 function assertWritable(options: RecoverOptions, base: Base, { damage }: LogScan): void {
   if (base.broken.length > 0 || damage.length > 0) options.assertWritable?.();
@@ -130,7 +132,10 @@ function finishSettling(options: RecoverOptions, base: Base, scan: LogScan): Rec
 }
 
 /** Damage after the position, in the order of the log. */
-export function damageBehind({ position, newest }: Base, scan: LogScan): Damage[] {
+export function damageBehind(
+  { position, newest }: Pick<Base, "position" | "newest">,
+  scan: LogScan,
+): Damage[] {
   const { damage, segments, first } = scan;
   const behind = damage.filter(({ kind }) => kind !== "torn-tail");
   const isMissing = segments.length > 0 && first > position + 1;

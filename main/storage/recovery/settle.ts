@@ -40,6 +40,8 @@ import {
 } from "./recovered.ts";
 import { intactTransactions } from "./intact-copy.ts";
 import { RecoveryError } from "./recovery-error.ts";
+import { canResync, noRoom, roomFor } from "./room.ts";
+import { isCausedByFullDisk } from "../refused-access.ts";
 import { describeDamage, isLoss } from "./describe.ts";
 import { plural } from "../../../shared/text/phrases.ts";
 import { slicesOf } from "../steps.ts";
@@ -54,8 +56,25 @@ export function* settle(
   scan: LogScan,
   damage: readonly Damage[],
 ): Generator<RecoveryProgress, Recovered> {
+  const decision = yield* decide(options, base, scan, damage);
+  const { tables } = decision;
+  // A failed write may close the stores, so this cannot wait until the disk is full.
+  const roomBytes = roomFor(tables, intactTransactions(options.snapshots, base, scan));
+  try {
+    return carryOut(options, base, scan, damage, decision);
+  } catch (error) {
+    throw isCausedByFullDisk(error) ? noRoom(error, roomBytes, canResync(options.refill, tables)) : error;
+  }
+}
+
+function carryOut(
+  options: RecoverOptions,
+  base: Base,
+  scan: LogScan,
+  damage: readonly Damage[],
+  { tables, clock, at, index, lines: decided, repair }: Decision,
+): Recovered {
   const { source, snapshots, schema, now } = options;
-  const { tables, clock, at, index, lines: decided, repair } = yield* decide(options, base, scan, damage);
   const lines = [...(source.keepCopy?.() ?? [])];
   const copied = damage.some(isLoss)
     ? options.beforeLoss?.(intactTransactions(snapshots, base, scan), tables)
@@ -133,7 +152,8 @@ export function* decide(
     first: after + 1,
     last: before === null ? null : before - 1,
   }));
-  const lines = [...describeDamage(damage), outcomes[mode](base, givenUp)];
+  const isEmpty = mode === "rebuild" && found.rowsBeside([]).next().done === true;
+  const lines = [...describeDamage(damage), isEmpty ? nothingIntact : outcomes[mode](base, givenUp)];
   return { tables, clock, at, index, lines, repair: { mode, lost, discarded: givenUp } };
 }
 
@@ -206,6 +226,9 @@ export function writeSnapshot(
   for (const rows of slicesOf(tables.rowsBeside([]), 1_000)) writer.add(rows);
   writer.finish();
 }
+
+const nothingIntact =
+  "No intact row was found. The node goes on empty, and gets back only the keys that other replicas have.";
 
 const outcomes: Record<Exclude<RecoveryMode, "strict">, (base: Base, givenUp: number) => string> = {
   truncate: ({ replay: { position } }, givenUp) => {

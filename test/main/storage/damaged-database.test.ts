@@ -125,7 +125,7 @@ function expectReplaced(store: NodeStore, damaged: string): void {
   expect(aside).toHaveLength(1);
   expect(readFileSync(join(dir, "set-aside", aside[0]!, "node.db")).toString("base64")).toBe(damaged);
   expect(store.lines.join("\n")).toMatch(
-    /node\.db is damaged\. SQLite says of it: .+\n[\s\S]*was set aside as set-aside/,
+    /node\.db is damaged\. The error is: .+\n[\s\S]*was set aside as set-aside/,
   );
   expect(store.isUnusual).toBe(true);
   const before = store.tables.digest();
@@ -156,10 +156,9 @@ const places = {
   "the root of the log": () => breakPage(dir, pagesOf(dir, "transaction_log")[0]!),
   "the head of the log": () => breakPage(dir, pagesOf(dir, "transaction_log_head")[0]!),
   "the schema": () => breakPage(dir, 1),
-  "the header": () => breakHeader(dir),
 };
 
-describe.each(Object.entries(places))("damage to %s", (_, damage) => {
+describe.each(Object.entries(places))("damage to %s", (place, damage) => {
   beforeEach(() => {
     write();
     damage();
@@ -189,9 +188,10 @@ describe.each(Object.entries(places))("damage to %s", (_, damage) => {
   it.each(["truncate", "salvage"] as const)("keeps what can be read in mode %s", (recovery) => {
     const damaged = damagedBytes();
     const store = openStore({ recovery });
-    expect(keys(store)).toBeLessThan(count);
+    expect(keys(store) === count).toBe(place === "the root of the log" || place === "the schema");
     expect(restoredOf(store).rebuild).toBe(false);
-    if (keys(store) > 0) expect(ownCounter(store)).toBeGreaterThan(1_000_000 + keys(store));
+    if (keys(store) > 0)
+      expect(ownCounter(store)).toBeGreaterThan(1_000_000 + Math.min(keys(store), count - 1));
     for (const [key, state] of restoredOf(store).keys) {
       const n = Number(key.slice(1));
       expect(state).toEqual(entry(n, key, "v".repeat(80)).state);
@@ -244,6 +244,17 @@ it("salvage keeps what stands around a broken page of the log, truncate what sta
 });
 
 describe("damage without which every row is there", () => {
+  it("to the header: strict refuses, and rebuild keeps all data without another node", () => {
+    write();
+    breakHeader(dir);
+    const damaged = damagedBytes();
+    expect(refusal({ recovery: "strict" })).toMatch(/^node\.db is damaged, and --recovery=strict.*signature/);
+    const store = openStore();
+    expect(keys(store)).toBe(count);
+    expect(ownCounter(store)).toBe(1_000_000 + count);
+    expectReplaced(store, damaged);
+  });
+
   it.each(["rebuild", "truncate", "salvage"] as const)(
     "to the trace: all data is kept in mode %s",
     (recovery) => {

@@ -55,6 +55,8 @@ export interface NodeSettings {
   readonly control?: boolean;
   /** The program of another version. */
   readonly entry?: string;
+  /** A command that ends by executing its arguments, which start the node. */
+  readonly wrapper?: readonly string[];
 }
 
 /** One node process, from its start to its end. */
@@ -81,9 +83,10 @@ export class TestNode {
     // A slow answer is an answer: who asks waits longer than the usual 2 s.
     const patience = ["--request-timeout=30000"];
     const control = settings.control ? ["--control-fd=3"] : [];
+    const [program, ...words] = [...(settings.wrapper ?? []), process.execPath];
     this.process = spawn(
-      process.execPath,
-      [settings.entry ?? workerEntry, ...flags, ...patience, ...control, ...(settings.flags ?? [])],
+      program,
+      [...words, settings.entry ?? workerEntry, ...flags, ...patience, ...control, ...(settings.flags ?? [])],
       {
         stdio: ["ignore", "pipe", "pipe", settings.control ? "pipe" : "ignore"],
         env: { ...process.env, ...settings.env },

@@ -1,10 +1,12 @@
 /** Places a node cannot use: one sentence on stderr, exit code 1, nothing changed on disk. */
 import { spawn, spawnSync } from "node:child_process";
+import { randomBytes } from "node:crypto";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, afterEach, beforeEach, describe, expect, it } from "vitest";
-import { TestCluster } from "./cluster.ts";
+import { afterAll, afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { takeUpLog } from "../storage/database-pages.ts";
+import { patient, TestCluster, type TestNode } from "./cluster.ts";
 import { workerEntry } from "../../entries.ts";
 
 const files = ["--log=file", "--snapshots=file", "--clock-store=file"];
@@ -95,6 +97,53 @@ describe.skipIf(cannotMount)("a disk without room", () => {
     ["4k", files],
   ])("of %s, %s", async (size, flags) => {
     await expectRefused(dir, flags, /^The disk is full: make room for .*, then start/, small(dir, size));
+  });
+});
+
+describe.skipIf(cannotMount)("a rebuild on a full disk", () => {
+  it.each([
+    [
+      "a record",
+      (bytes: Buffer) => bytes.fill(0, bytes.indexOf("damaged here"), bytes.indexOf("damaged here") + 1),
+    ],
+    ["the header", (bytes: Buffer) => bytes.fill(0, 0, 512)],
+  ])("after damage to %s names the room that it needs, and an empty directory", async (_, damage) => {
+    const flags = ["--n=2", "--r=1", "--w=2", patient];
+    const cluster = new TestCluster();
+    onTestFinished(() => cluster.end());
+    const [first, second] = (await cluster.startMany(2, { flags })) as [TestNode, TestNode];
+    await second.untilReady();
+    const values = [
+      ...Array.from({ length: 40 }, () => randomBytes(25_000).toString("hex")),
+      "damaged here",
+      "last",
+    ];
+    for (const [index, value] of values.entries()) await first.put(`k${index}`, value);
+    await second.signal("SIGKILL");
+    takeUpLog(second.dataDir);
+    const database = join(second.dataDir, "node.db");
+    writeFileSync(database, damage(readFileSync(database)));
+
+    const seed = `--seed-node=${first.address}`;
+    /** Starts the node on a copy of its directory, on a disk with so much free space. */
+    const withRoom = (mebibytes: number): TestNode => {
+      const used = `$(df -k --output=used '${dir}' | tail -1)`;
+      const wrapper = mounted(
+        `mount -t tmpfs tmpfs '${dir}' && cp -r '${second.dataDir}'/. '${dir}' && mount -o remount,size=$((${used} + ${mebibytes * 1024}))k '${dir}'`,
+      );
+      return cluster.spawn(second.id, second.port, { flags: [...flags, seed], wrapper }, dir);
+    };
+    const expectResync = async (node: TestNode): Promise<void> => {
+      await node.ready();
+      await node.untilReady();
+      expect((await node.request("GET", "/api/v1/status")).body["keys"]).toBe(values.length);
+      await node.signal("SIGKILL");
+    };
+    const refused = withRoom(1);
+    expect((await refused.exit).code).toBe(1);
+    expect(refused.lastWords).toMatch(/^The disk is full.*an empty --data-dir and a --seed-node/);
+    await expectResync(withRoom(Number(/up to (\d+) MiB of free space/.exec(refused.lastWords)![1])));
+    await expectResync(cluster.spawn(second.id, second.port, { flags: [...flags, seed] }, dir));
   });
 });
 

@@ -1,8 +1,8 @@
 /** Real nodes on their disks, one of each thing that can happen; all kinds of stores are in stores.long.test.ts. */
-import { readdirSync, statSync } from "node:fs";
+import { readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { breakPage, takeUpLog } from "../storage/database-pages.ts";
+import { takeUpLog } from "../storage/database-pages.ts";
 import { eventually, patient, TestCluster, type TestNode } from "./cluster.ts";
 import { alone, callUntilGone, files, increment, valueOf } from "./storing.ts";
 
@@ -65,11 +65,12 @@ it("a node whose node.db is damaged is refilled by the others before it counts, 
   });
   await three.signal("SIGKILL");
   takeUpLog(three.dataDir);
-  // The first page leads to all others: nothing can be read, the clock neither.
-  breakPage(three.dataDir, 1);
+  // Nothing can be read, the clock neither.
+  const database = join(three.dataDir, "node.db");
+  writeFileSync(database, readFileSync(database).fill(0));
   const back = await cluster.restart(three, { flags: [patient, `--seed-node=${one.address}`] });
-  expect(back.said).toMatch(/^node\.db is damaged\. SQLite says of it: /);
-  expect(back.stderr).toMatch(/holds its intact rows back while the other replicas resync it\./);
+  expect(back.said).toMatch(/^node\.db is damaged\. The error is: /);
+  expect(back.stderr).toMatch(/No intact row was found\./);
   expect(back.stderr).toMatch(/the node learns from its peers how far it had counted\./);
   expect(readdirSync(join(back.dataDir, "set-aside"))).toEqual([expect.stringMatching(/Z-node\.db$/)]);
   await cluster.allAlive([one, two, back]);
