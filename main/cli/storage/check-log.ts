@@ -14,6 +14,28 @@ export function reportsOfLog({ segments, damage }: LogScan, what: FileReport["wh
   ].toSorted((a, b) => compareText(a.file, b.file));
 }
 
+const inNeither = "No intact snapshot has these transactions, and the log lacks them too.";
+
+/** Adds each loss to the report of the file that it names, or else to that of the log's last file. */
+export function withLogDamage(reports: readonly FileReport[], damage: readonly Damage[]): FileReport[] {
+  const logs = reports.filter(({ what }) => what === "log segment" || what === "log table");
+  const reportFor = ({ file }: Damage) =>
+    logs.find((log) => log.file === file) ?? logs.at(-1) ?? reports.at(-1);
+  return reports.map((report) => {
+    const found = damage
+      .filter((one) => reportFor(one) === report)
+      .map((one): Finding => ({
+        ...one,
+        offset: one.length === 0 ? null : one.offset,
+        meaning: inNeither,
+        advice: ways,
+      }));
+    return found.length === 0
+      ? report
+      : { ...report, verdict: "damaged", damage: [...found, ...report.damage] };
+  });
+}
+
 const meanings: Record<Exclude<DamageKind, "torn-tail">, string> = {
   corrupt: "The transactions at this position cannot be read any more.",
   truncated: "The end of the file is gone, with all transactions that were in it.",

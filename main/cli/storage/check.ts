@@ -15,11 +15,12 @@ import { checkDatabase } from "./check-database.ts";
 import { reportsOfLog } from "./check-log.ts";
 import { checkSessionFile } from "./check-session.ts";
 import { checkSnapshot } from "./check-snapshot.ts";
+import { withStartLosses } from "./check-start.ts";
 import { checkTables } from "./check-tables.ts";
 import { scanLogFiles } from "./log-files.ts";
 import { reachOfLog } from "./log-reach.ts";
 import { type FileReport, type Report, unreadable, worst } from "./report.ts";
-import type { Target } from "./target.ts";
+import { liesInSetAside, type Target } from "./target.ts";
 
 export interface CheckHooks {
   /** Called between pieces of work, so that the process can handle signals. Throws to end the check. */
@@ -38,11 +39,17 @@ const ownerless = (...reports: FileReport[]): Part => ({ reports, owner: null })
 export async function check(target: Target, hooks: CheckHooks): Promise<Report> {
   const inUse = target.dataDir !== null && isDirectoryInUse(target.dataDir);
   const parts = await partsOf(target, inUse, hooks);
-  const files = parts.flatMap(({ reports }) => reports);
+  const reports = parts.flatMap((part) => part.reports);
   const owners = parts.flatMap(({ owner }) => (owner === null ? [] : [owner]));
   const strangers = owners.filter(
     ({ node, cluster }) => node !== owners[0]!.node || cluster !== owners[0]!.cluster,
   );
+  const isStartable =
+    target.kind === "data directory" && !liesInSetAside(target.path) && strangers.length === 0;
+  const files =
+    isStartable && owners[0] !== undefined
+      ? withStartLosses(reports, target.path, owners[0], inUse)
+      : reports;
   return {
     path: target.path,
     verdict: strangers.length > 0 ? "unknown" : worst(files.map(({ verdict }) => verdict)),

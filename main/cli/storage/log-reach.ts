@@ -3,6 +3,7 @@
  * all of it.
  */
 import { existsSync } from "node:fs";
+import type { SnapshotKind } from "../../../shared/contract/storage.ts";
 import { RealDisk } from "../../storage/disk/real-disk.ts";
 import { notedReach } from "../../storage/log-reach.ts";
 import type { LogOwner } from "../../storage/log/transaction-log.ts";
@@ -39,15 +40,23 @@ export function reachOfLog(dataDir: string, inUse: boolean): LogReach {
   }
 }
 
+export function readOnlySnapshots(
+  kind: SnapshotKind,
+  database: QuietDatabase["database"],
+  dataDir: string,
+  owner: LogOwner,
+): SnapshotStore {
+  const options = { owner, readOnly: true } as const;
+  return kind === "sqlite"
+    ? new SqliteSnapshotStore({ database, ...options })
+    : new FileSnapshotStore({ disk: new RealDisk(), dataDir, now: Date.now, ...options });
+}
+
 function reachIn({ database }: QuietDatabase, dataDir: string, owner: LogOwner): LogReach {
   const noted = notedReach(database, dataDir);
   if (noted === null) return nowhere;
   const { log, base, reached } = noted;
-  const options = { owner, readOnly: true } as const;
-  const snapshots: SnapshotStore =
-    base === "sqlite"
-      ? new SqliteSnapshotStore({ database, ...options })
-      : new FileSnapshotStore({ disk: new RealDisk(), dataDir, now: Date.now, ...options });
+  const snapshots = readOnlySnapshots(base, database, dataDir, owner);
   try {
     const covered = snapshots.list()[0]?.position ?? 0;
     if (covered >= reached) return nowhere;

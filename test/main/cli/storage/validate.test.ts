@@ -19,7 +19,8 @@ import { check } from "../../../../main/cli/storage/check.ts";
 import type { Report } from "../../../../main/cli/storage/report.ts";
 import { reportLines } from "../../../../main/cli/storage/report-lines.ts";
 import { targetAt } from "../../../../main/cli/storage/target.ts";
-import { storeOptions } from "../../storage/store-options.ts";
+import { entry } from "../../storage/entries.ts";
+import { batchOf, storeOptions } from "../../storage/store-options.ts";
 import { NodeStore } from "../../../../main/storage/node-store.ts";
 import { skipped } from "../../../skipped.ts";
 import { breakPage, pagesOf } from "../../storage/database-pages.ts";
@@ -92,6 +93,38 @@ describe("lightcone validate", () => {
     expect(stdout).toMatch(/\ndamaged: 1 place in 1 file of 4\.\n$/);
     expect(hashOf(path)).toBe(before);
   });
+
+  it.each(["sqlite", "file"] as const)(
+    "reports the gap that a damaged snapshot leaves before a log in %s, as the start does",
+    async (log) => {
+      const path = join(dir, `gap-${log}`);
+      const options = storeOptions(path, { log, snapshots: "file", sync: "off" });
+      const first = new NodeStore(options);
+      for (let n = 1; n <= 9; n++) {
+        first.commit(batchOf({ kind: "entry", entry: entry(n, `k${n}`, `<value ${n}>`) }));
+        if (n === 3) await first.snapshot();
+      }
+      first.close();
+      const damaged = log === "file" ? firstSegment(path) : join(path, "node.db");
+      flipBit(damaged, readFileSync(damaged).indexOf("<value 7>"));
+      new NodeStore({ ...options, recovery: "truncate" }).close();
+      expect(validate(path).status).toBe(0);
+
+      const newest = join(path, "snapshots", "000000000009.snapshot");
+      flipBit(newest, readFileSync(newest).length >> 1);
+      const { status, stdout } = validate(path);
+      expect(status).toBe(1);
+      expect(stdout).not.toContain("Nothing is lost while");
+      const loss = "Transactions 4 to 9 are lost.";
+      expect(stdout).toContain(loss);
+      const recovery = stdout.match(/(?<=--recovery=)\w+/g)!.at(-1) as "salvage";
+      const started = new NodeStore({ ...options, recovery });
+      started.close();
+      expect(started.lines.join(" ")).toContain(loss);
+      const [finding] = started.lines.filter((line) => line.includes(loss));
+      expect(finding).toContain(/What: +(.*)\n.*are lost/.exec(stdout)![1]);
+    },
+  );
 
   it("prints one JSON object, also of what it cannot judge", () => {
     const path = copy();
