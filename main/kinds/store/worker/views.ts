@@ -1,6 +1,4 @@
 /** The read-only answers of the HTTP API: what this node knows and believes. */
-import type { StartReport } from "../../../../shared/kinds/store/replication/rebalance/start.ts";
-import { describeStart } from "../../../../shared/kinds/store/trace/start-decision.ts";
 import type { Member } from "../../../../shared/kinds/store/membership/types.ts";
 import type { Key, NodeId } from "../../../../shared/ids.ts";
 import { asKey } from "../../../../shared/ids.ts";
@@ -12,6 +10,7 @@ import type { MemberStatus } from "../../../../shared/events/names.ts";
 import type { DataLimit } from "./data-limit.ts";
 import { warningShare } from "./memory-use.ts";
 import { membershipOf, type StoreOptions } from "./options.ts";
+import { startOf } from "./start-view.ts";
 import { startedAt, uptimeMs, wallTime } from "../../../worker/wall-time.ts";
 
 export interface Subject {
@@ -229,16 +228,6 @@ export function topology({ node, replica }: Subject) {
     ...(losses.length > 0 && { may_be_lost: losses.map((gone) => ({ held_only_by: gone })) }),
   };
 }
-
-const startOf = (report: StartReport, node: string) => ({
-  reasons: report.reasons,
-  new_name: report.needsNewName,
-  refill: report.needsRefill,
-  old_keys: report.oldKeys ?? null,
-  ...(report.isPurgeAssumed && { purge_assumed: true }),
-  ...(report.mayLackWrites && { may_lack_writes: true }),
-  message: describeStart(report, node),
-});
 
 export function status(subject: Subject, { use, advice }: DataLimit) {
   const { node, address, options, replica } = subject;

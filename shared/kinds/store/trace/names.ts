@@ -166,7 +166,8 @@ export const storeEvents = {
    * op internal: the node's data directory does not match its actor name or its ring position. The `reasons` are
    * rebuild, truncate, salvage, restore, lost clock, unflushed and changed ring. `oldKeys` are held back until it has
    * asked its peers about purges. Further events say whether they are kept or set aside. `isPurgeAssumed`: no peer was
-   * able to report purges. `mayLackWrites`: some keys had no other replica to resync from.
+   * able to report purges. `mayLackWrites`: some keys had no other replica to resync from. `hasLostAll`: the node had no
+   * intact key either. `isResynced`: the resync is over.
    */
   "start-decision": {
     reasons: texts,
@@ -175,6 +176,8 @@ export const storeEvents = {
     oldKeys: optional(text),
     isPurgeAssumed: optional(boolean),
     mayLackWrites: optional(boolean),
+    hasLostAll: optional(boolean),
+    isResynced: optional(boolean),
   },
   /** op internal: these nodes were removed or lost their data. Writes that only they had acknowledged are gone. */
   "may-be-lost": { nodes: texts },

@@ -23,6 +23,8 @@ const assumedPurge =
   " Its peers run 0.8.0 or earlier and cannot report purges, so it assumes that it has missed a purge. Writes that only this node had are in set-aside/.";
 const withoutReplica =
   " Some of its keys had no other replica to resync from, so it serves its own intact rows: recent writes or deletes may be missing.";
+const lostAll =
+  ' It could read none of its keys, and those that had no other replica to resync from are lost. To get them back from a backup, stop it, run "lightcone restore SNAPSHOT DATA-DIR --force", and start it. To accept the loss, restart it.';
 
 export function describeStart(
   {
@@ -32,6 +34,8 @@ export function describeStart(
     oldKeys = "",
     isPurgeAssumed,
     mayLackWrites,
+    hasLostAll,
+    isResynced,
   }: Partial<StoreEventDetails["start-decision"]>,
   node: string,
 ): string {
@@ -39,9 +43,12 @@ export function describeStart(
     reasons.length === 0 ? "with outdated data" : listed(reasons.map((reason) => causes[reason] ?? reason));
   const needs = [
     ...(needsNewName ? ["a new actor name"] : []),
-    ...(needsRefill ? ["a resync before it serves reads"] : []),
+    ...(needsRefill ? [isResynced ? "a resync" : "a resync before it serves reads"] : []),
   ];
-  const consequence = needs.length === 0 ? "" : `, which calls for ${listed(needs)}`;
+  const consequence =
+    needs.length === 0 ? "" : `, which ${isResynced ? "called" : "calls"} for ${listed(needs)}`;
+  if (hasLostAll) return `${node} started ${how}.${lostAll}`;
+  const end = needsRefill && isResynced ? " The resync is over." : "";
   const outcome = isPurgeAssumed && oldKeys === "set aside" ? assumedPurge : (outcomes[oldKeys] ?? "");
-  return `${node} started ${how}${consequence}.${outcome}${mayLackWrites ? withoutReplica : ""}`;
+  return `${node} started ${how}${consequence}.${end}${outcome}${mayLackWrites ? withoutReplica : ""}`;
 }

@@ -81,6 +81,7 @@ async function look(client: NodeClient) {
   const zones = zonesOf(members);
   const problems = [
     ...members.flatMap((member) => problemsOf(member, reachesOthers)),
+    ...members.flatMap(({ start }) => (start?.lost_all ? start.message : [])),
     ...(ring.blocked_joins ?? []).map(describeBlockedJoin),
     ...unmetQuorums(members.length, quorum),
     ...groups
@@ -103,7 +104,7 @@ async function look(client: NodeClient) {
     problems,
     warnings: [
       ...missingReplicas(members.length, quorum),
-      ...members.flatMap(({ start }) => (isWarning(start) ? start!.message : [])),
+      ...members.flatMap(({ start }) => (isWarning(start) && !start!.lost_all ? start!.message : [])),
       ...(zones && members.every(({ zone }) => zone !== undefined)
         ? zoneWarnings(zones, quorum, groups)
         : []),

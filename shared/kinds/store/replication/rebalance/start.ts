@@ -56,6 +56,10 @@ export type StartReport = Pick<StartDecision, "reasons" | "needsNewName" | "need
   readonly isPurgeAssumed?: true;
   /** Some ranges had no other replica to resync from. */
   readonly mayLackWrites?: true;
+  /** In addition, the node had no intact key of its own. */
+  readonly hasLostAll?: true;
+  /** No event is emitted for this alone. */
+  readonly isResynced?: true;
 };
 
 /** A living peer answers well within this time, unless a link is cut. */
@@ -68,6 +72,8 @@ export class Start {
   #mark: RefillMark | undefined;
   #lateAt: TimeMs = Infinity;
   #isLate = false;
+  /** True when damage has left the node without any key. */
+  #hasNoKeys = false;
   /** The facts with which the held and quarantined rows were last reviewed. */
   #reviewed = "";
   /** True when that review has left a key of this node's ranges waiting. */
@@ -160,6 +166,8 @@ export class Start {
     if (names.some((name) => recorded?.[name] !== settings[name])) fx.record({ kind: "ring", settings });
     if (mark !== undefined) this.#keep(fx, mark);
     if (needsNewName) writer.startNewActorEpoch(fx);
+    const isEmpty = held.isEmpty && this.#options.store.all.size === 0 && !this.#options.quarantine.hasData;
+    this.#hasNoKeys = decision.hasLost && isEmpty && !reasons.includes("restore");
     const isHolding = this.isAsking || !held.isEmpty;
     if (reasons.length > 0)
       this.#say(fx, { reasons, needsNewName, needsRefill, ...(isHolding && { oldKeys: "held back" }) });
@@ -308,7 +316,13 @@ export class Start {
     const isAlone = (owners: readonly NodeId[]): boolean =>
       !owners.some((owner) => witnesses.isSource(owner));
     const isNews = wasResync && decision.hasLost && this.report?.mayLackWrites !== true;
-    if (isNews && this.#unsuppliedRanges.some(isAlone)) this.#add(fx, { mayLackWrites: true });
+    if (this.report !== null) this.report = { ...this.report, isResynced: true };
+    // A node that has lost its list of members too begins alone. With N > 1, its replicas may still find it.
+    const isFinal = wasResync && (this.#options.config.n === 1 || this.#options.records.all.length > 1);
+    const hasLostAll = this.#hasNoKeys && isFinal;
+    this.#hasNoKeys &&= !wasResync;
+    if ((isNews || hasLostAll) && this.#unsuppliedRanges.some(isAlone))
+      this.#add(fx, { mayLackWrites: true, ...(hasLostAll && { hasLostAll }) });
     if (this.#mark !== undefined && !this.isAsking) this.#keep(fx, undefined);
   }
 

@@ -72,6 +72,7 @@ describe("a restored node", () => {
     restore(cluster, "node-3", backUp(cluster, "node-3"));
     expectUnharmed(cluster);
     expect(cluster.replica("node-3").startReport).toEqual({
+      isResynced: true,
       reasons: ["restore"],
       needsNewName: true,
       needsRefill: true,
