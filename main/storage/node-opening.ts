@@ -36,7 +36,8 @@ import { NodeStoreError } from "./node-store-error.ts";
 import { NodeTrace, type TraceLimits } from "./node-trace.ts";
 import { ReachedFile } from "./reached-file.ts";
 import type { RecoveryProgress } from "./recovery/recovered.ts";
-import { isFull } from "./refused-access.ts";
+import { canResync, noRoom, roomFor } from "./recovery/room.ts";
+import { isCausedByFullDisk, isFull } from "./refused-access.ts";
 import { rescue } from "./rescue.ts";
 import { setAsideDirectory } from "./set-aside.ts";
 import { copiedBytesMax, vacuum } from "./shrinking/vacuum.ts";
@@ -114,6 +115,7 @@ function* open(options: OpeningOptions, lock: DirectoryLock): Generator<Recovery
   checkHeader(options.dataDir);
   const { database, format, isNew } = openOrReplaceUnused(options);
   let sql: NodeSql | undefined;
+  let memory: Memory | undefined;
   try {
     checkNoted(options.dataDir, database);
     const writing = new NodeSql(database, options.disk);
@@ -135,7 +137,7 @@ function* open(options: OpeningOptions, lock: DirectoryLock): Generator<Recovery
     const keepWal = () => copyOfWal(disk, dataDir, now());
     const owner = { node, cluster };
     const context = { sql, disk, dataDir, owner, now, segmentBytes, onBroken, onShort, keepWal };
-    const memory = yield* openingMemory(options, sql, format, context, reached);
+    memory = yield* openingMemory(options, sql, format, context, reached);
     growLog(database);
     const shortened = vacuum(sql, copiedBytesMax.starting, options.report);
     const kept = memory.source.kind === "memory" ? null : new KeptFiles(dataDir, database, disk.kept);
@@ -147,6 +149,9 @@ function* open(options: OpeningOptions, lock: DirectoryLock): Generator<Recovery
     if (sql === undefined) closeUntouched(database);
     else sql.close(closeUntouched);
     if (isUnused) removeDatabase(database.name);
+    const { refill } = options;
+    if (memory !== undefined && refill?.mustAskPeers(memory.tables) === true && isCausedByFullDisk(error))
+      throw noRoom(error, roomFor(memory.tables), canResync(refill, memory.tables));
     if (error instanceof Error && isFull(error.cause)) throw explain(error.cause, options.dataDir);
     throw error instanceof Database.SqliteError ? explain(error, database.name) : error;
   }

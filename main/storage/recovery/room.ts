@@ -46,5 +46,7 @@ export function roomAdvice(roomBytes: number, mayResync: boolean): string {
 
 export function noRoom(cause: unknown, roomBytes: number, mayResync: boolean): NodeStoreError {
   const message = `The disk is full, so the node cannot recover from its damage. ${roomAdvice(roomBytes, mayResync)}`;
-  return new NodeStoreError("unreadable", `${message} (${messageOf(cause)})`);
+  let origin = cause;
+  while (origin instanceof Error && origin.cause !== undefined) origin = origin.cause;
+  return new NodeStoreError("unreadable", `${message} (${messageOf(origin)})`);
 }

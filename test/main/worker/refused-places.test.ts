@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { takeUpLog } from "../storage/database-pages.ts";
-import { patient, TestCluster, type TestNode } from "./cluster.ts";
+import { eventually, patient, TestCluster, type TestNode } from "./cluster.ts";
 import { workerEntry } from "../../entries.ts";
 
 const files = ["--log=file", "--snapshots=file", "--clock-store=file"];
@@ -139,6 +139,11 @@ describe.skipIf(cannotMount)("a rebuild on a full disk", () => {
       expect((await node.request("GET", "/api/v1/status")).body["keys"]).toBe(values.length);
       await node.signal("SIGKILL");
     };
+    // The disk fills in a later step.
+    const late = withRoom(4);
+    await eventually("the disk to fill", () => late.process.exitCode !== null, 20_000);
+    await late.exit;
+    expect(late.lastWords).toMatch(/up to \d+ MiB/);
     const refused = withRoom(1);
     expect((await refused.exit).code).toBe(1);
     expect(refused.lastWords).toMatch(/^The disk is full.*an empty --data-dir and a --seed-node/);
