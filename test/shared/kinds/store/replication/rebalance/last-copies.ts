@@ -132,11 +132,11 @@ export function watchLastCopies({
       if (answer?.ok !== true) continue;
       if (request.op === "put") {
         acknowledged.add(`${request.key}=${request.value}`);
-        dots.set(request.key, parseDot(answer.dots[0]!));
+        dots.set(request.key, parseDot(answer.dots![0]!));
       }
       // A delete that has not seen the write leaves it as a sibling.
       const dot = dots.get(request.key);
-      const hasSeen = dot !== undefined && (answer.context[dot.node] ?? 0) >= dot.counter;
+      const hasSeen = dot !== undefined && (answer.context?.[dot.node] ?? 0) >= dot.counter;
       if (request.op === "delete" && hasSeen && answer.values.length === 0) deleted.add(request.key);
       if (as !== "reader") continue;
       for (const value of answer.values ?? []) served.add(`${request.key}=${value}`);
