@@ -142,7 +142,9 @@ export class MoveDriver {
     else if (move.waitUntil === Infinity) move.waitUntil = fx.now + config.requestTimeout;
     const mayBringOldKeys = phase === "joining" && record.holds === "all" && !this.#options.hasExchanged();
     const isOverdue = isEnough && fx.now >= move.waitUntil && !mayBringOldKeys && !isSending;
-    const isReady = missing.length === 0 || isOverdue;
+    // All owners that the node knows may have left, and their successors know whether it has missed a purge.
+    const isUnheard = mayBringOldKeys && this.#options.audience().length > 0;
+    const isReady = (missing.length === 0 && !isUnheard) || isOverdue;
     const ahead = isCollector ? this.#ahead(move) : [];
     // Nodes that bootstrap a cluster wait for each other, and the last node of a cluster has no node to which it could
     // leave its keys.
