@@ -20,7 +20,8 @@ import {
 import { isWrite } from "../../../../scenario/expectations/clients.ts";
 import { asResult, result } from "../../../../scenario/expectations/subject.ts";
 import type { Judge, Subject } from "./subject.ts";
-import { accessesOf, requestedVersions, writtenVersions } from "./writes.ts";
+import { accessesWithPurges } from "./purged-reads.ts";
+import { requestedVersions, writtenVersions } from "./writes.ts";
 
 const ofKey = (key: string | undefined) => (key === undefined ? "" : ` of key ${key}`);
 const isOf = (key: string | undefined) => (operation: Operation) =>
@@ -75,7 +76,7 @@ export const judgeNoLostWrites: Judge<"no-lost-writes"> = (_, subject) => {
 
 export const judgeFreshReads: Judge<"fresh-reads"> = (_, subject) => {
   const words = "a read that begins after a write was acknowledged has seen it";
-  const accesses = accessesOf(subject);
+  const accesses = accessesWithPurges(subject);
   const reads = accesses.filter(({ dot }) => dot === null).length;
   if (reads === 0 || reads === accesses.length) {
     return result(words, "unknown", "The check needs an acknowledged write and a read that got a response.");
@@ -132,7 +133,7 @@ export const judgeLostWrites: Judge<"lost-writes"> = ({ key, ...numbers }, subje
 export const judgeStaleReads: Judge<"stale-reads"> = ({ key, ...numbers }, subject) => {
   const range = rangeOf(numbers);
   const words = `${amountOf(range, "stale read")}${ofKey(key)}`;
-  const accesses = accessesOf(subject).filter(({ operation }) => isOf(key)(operation));
+  const accesses = accessesWithPurges(subject).filter(({ operation }) => isOf(key)(operation));
   const reads = accesses.filter(({ dot }) => dot === null).length;
   if (reads === 0) return result(words, "unknown", `No read${ofKey(key)} was answered.`);
   const stale = [...staleReads(accesses)].map(({ read }) => read.operation);

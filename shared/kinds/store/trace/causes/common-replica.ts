@@ -67,9 +67,13 @@ function lossesOf(eventLog: EventLog, tenure: Tenure, miss: Miss): Loss[] {
   const decision = holdingBackAt(eventLog, tenure.node, lastOfLane(eventLog, tenure, miss.reply));
   if (decision !== undefined && timeOrder(tenure.gained, decision) < 0)
     return [{ clause: "restarted, and held the old rows back", event: decision }];
-  if (lost !== undefined && lost.name in ownActs) return [{ clause: ownActs[lost.name]!, event: lost }];
-  if (lost === undefined || listingOf(lost) === null)
-    return openListings(eventLog, tenure, miss).flatMap((listing) => diskLosses(eventLog, tenure, listing));
+  const later = (): Loss[] =>
+    openListings(eventLog, tenure, miss).flatMap((listing) => diskLosses(eventLog, tenure, listing));
+  if (lost !== undefined && lost.name in ownActs) {
+    // A purge alone makes no read stale: an older state must have come back.
+    return [{ clause: ownActs[lost.name]!, event: lost }, ...(lost.name === "reaped" ? later() : [])];
+  }
+  if (lost === undefined || listingOf(lost) === null) return later();
   const losses = diskLosses(eventLog, tenure, lost);
   return losses.length > 0 ? losses : [{ clause: "restarted without it", event: lost }];
 }
