@@ -49,7 +49,7 @@ export interface Adapter {
   readonly settings: unknown;
   readonly peers: readonly Destination[];
   readonly layout: DataLayout;
-  readonly handshake: Pick<Identity, "agreement" | "differences" | "forms" | "deltas">;
+  readonly handshake: Pick<Identity, "agreement" | "differences" | "forms" | "deltas" | "controlKinds">;
   /** True for a node that talks to no other. */
   readonly isSolitary?: boolean;
   /** True when the core has its first step only after the lab's "thaw". */

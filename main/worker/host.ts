@@ -56,9 +56,11 @@ export const notDurable = {
 /** How a kind of node takes part in the steps of its core. */
 export interface HostHooks {
   /** Called before each input. Returns a command that the core gets first, or null. */
-  beforeStep?(): Tagged | null;
+  beforeStep?(input: NodeInput): Tagged | null;
   /** Called after each step. An error stops the host, and nothing of the turn leaves. */
   afterStep?(output: NodeOutput): Error | null;
+  /** Called when the steps so far are about to be committed. Later steps belong to a new turn. */
+  turnBegan?(): void;
   /** Called for each event as it happens, whether it is kept or not. */
   emitted?(event: Emitted): void;
 }
@@ -66,6 +68,8 @@ export interface HostHooks {
 interface Outbox {
   send(message: OutgoingMessage): void;
   flush(): void;
+  /** Like `HostHooks.turnBegan`. */
+  turnBegan?(): void;
 }
 
 export interface HostOptions {
@@ -214,7 +218,7 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
       return;
     }
     const correction = this.#options.wallCorrection?.();
-    const command = this.hooks.beforeStep?.() ?? null;
+    const command = this.hooks.beforeStep?.(input) ?? null;
     if (command !== null) this.#collect(this.#stepper.step({ kind: "command", command }, correction));
     this.#collect(this.#stepper.step(input, correction));
   }
@@ -223,6 +227,12 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
   timeChanged(): void {
     clearTimeout(this.#timer);
     this.#timerAt = null;
+    this.#schedule();
+  }
+
+  /** Lets a new turn begin soon, even if this one has nothing to commit. */
+  endTurn(): void {
+    this.#dirty = true;
     this.#schedule();
   }
 
@@ -429,6 +439,8 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
     const turn = this.#turn;
     this.#turn = newTurn();
     this.#dirty = false;
+    this.hooks.turnBegan?.();
+    this.#options.outbox.turnBegan?.();
     const clock = core.clock === this.#savedClock ? null : core.clock;
     if (clock !== null) this.#savedClock = clock;
     if (clocks === null || clock === null) {

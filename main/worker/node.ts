@@ -22,6 +22,7 @@ import { storageRoutes } from "./http/storage-routes.ts";
 import { LabFeed } from "./labs/feed.ts";
 import { labPath } from "./labs/terms.ts";
 import { ConnectionLimit } from "./limits/connections.ts";
+import { inFlight } from "./limits/in-flight.ts";
 import { type NodeStorage, openNodeStorage } from "./node-storage.ts";
 import { nodeTime } from "./node-time.ts";
 import type { NodeOptions } from "./options.ts";
@@ -164,6 +165,7 @@ function assemble(start: Start): StartedNode {
     wallCorrection,
     failed: callbacks.failed,
   });
+  inFlight.connections = connections;
   const drain = new Drain(server);
   const parts: NodeParts = {
     drain,
@@ -244,6 +246,7 @@ function peersOwner(start: Start, running: () => StartedNode): PeersOwner {
       host.input({ kind: "message", envelope });
       extension.received?.(envelope);
     },
+    endTurn: () => running().host.endTurn(),
     unreachable(to, undelivered) {
       const { host, extension } = running();
       host.input({ kind: "unreachable", to, undelivered });

@@ -7,6 +7,7 @@ import { parseBySchema } from "../../../shared/text/settings/shape.ts";
 import { z } from "zod";
 import type { NodeParts } from "../adapter.ts";
 import { notDurable } from "../host.ts";
+import { inFlight } from "../limits/in-flight.ts";
 import { nodeTime } from "../node-time.ts";
 import { readJson } from "../http/body.ts";
 import { errorBody, type ErrorCode, HttpError, sendJson, statusOf, type Target } from "../http/http.ts";
@@ -40,7 +41,7 @@ export function genericApi(
       ],
     },
   };
-  const data: Api["data"] = async (target, request, response) => {
+  const handleKey: NonNullable<Api["data"]> = async (target, request, response) => {
     const asked = await readKeyRequest(target, request);
     const { op, key, value } = asked;
     const { result, request_id } = await ask(parts, asked, timeoutMs);
@@ -51,6 +52,8 @@ export function genericApi(
     const absent = errorBody("not_found", `There is no value under the key "${key}".`);
     sendJson(response, 404, { ...absent, key, values, request_id });
   };
+  const data: Api["data"] = (target, request, response) =>
+    inFlight.during(request, () => handleKey(target, request, response));
   return kind.features.includes("keys") ? { data, routes } : { routes };
 }
 

@@ -12,8 +12,9 @@ import { parseJson } from "../../../shared/text/json.ts";
 import type { JsonLimits } from "../../../shared/text/json-size.ts";
 import { decodeText, TextError } from "../../files/text.ts";
 import { HttpError, type RequestHead } from "./http.ts";
+import { inFlight } from "../limits/in-flight.ts";
 import { jsonProblem } from "../limits/json.ts";
-import { uploads } from "../limits/uploads.ts";
+import { smallBytesMax, uploads } from "../limits/uploads.ts";
 
 /**
  * After a body was refused, how long the rest of it is read and thrown away, so that the client sees the answer before
@@ -56,6 +57,7 @@ export async function readJson(
   const bytes = isPacked && sent.length > 0 ? unpack(sent, bytesMax) : sent;
   const refusal = uploads.reserve(request, bytes.length);
   if (refusal !== null) throw refusal;
+  inFlight.parsing(request, bytes.length);
   return decodeJson(request, bytes, expected, limits);
 }
 
@@ -79,32 +81,48 @@ export function decodeJson(
 
 /**
  * Refuses a body above the limit, or beyond the budget of all uploads: before reading it, or, if the request did not
- * announce its length, while reading.
+ * announce its length, while reading. A small body counts as its bytes arrive.
  */
 export function readBytes(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
-  const refusalAt = (bytes: number) => {
-    const refusal = bytes > bytesMax ? overLimit(bytesMax) : uploads.reserve(request, bytes);
-    if (refusal !== null) discard(request);
-    return refusal;
-  };
-  const early = refusalAt(announcedBytes(request));
-  if (early !== null) return Promise.reject(early);
+  const refusalAt = (bytes: number) =>
+    bytes > bytesMax ? overLimit(bytesMax) : uploads.reserve(request, bytes);
+  const announced = announcedBytes(request);
+  const early = refusalAt(announced);
+  if (early !== null) {
+    discard(request);
+    return Promise.reject(early);
+  }
   return new Promise((resolve, reject) => {
     let chunks: Buffer[] = [];
     let size = 0;
+    let counted = 0;
+    const count = (bytes: number): HttpError | null => {
+      if (!inFlight.arriving(counted, bytes)) return inFlight.refuse();
+      counted = bytes;
+      return null;
+    };
     const take = (chunk: Buffer) => {
       size += chunk.length;
       chunks.push(chunk);
-      const refusal = refusalAt(size);
+      const isCounted = size !== announced && Math.max(size, announced) <= smallBytesMax;
+      const refusal = refusalAt(size) ?? count(isCounted ? size : 0);
       if (refusal === null) return;
+      count(0);
+      discard(request);
       chunks = [];
       request.off("data", take);
       reject(refusal);
     };
     request.on("data", take);
-    request.on("end", () => resolve(chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks)));
+    request.on("end", () => {
+      count(0);
+      // The listeners live as long as the request, and must not keep its bytes.
+      const all = chunks.splice(0);
+      resolve(all.length === 1 ? all[0]! : Buffer.concat(all));
+    });
     request.on("error", reject);
     request.on("close", () => {
+      count(0);
       if (!request.complete) reject(new HttpError("bad_input", "The request ended before its body did."));
     });
   });

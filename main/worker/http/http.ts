@@ -79,7 +79,7 @@ export const statusOf = {
   session_too_large: 400,
   /** The value cannot be used, for example by the key's conflict strategy. */
   bad_value: 400,
-  /** The node has too many connections or large requests, or its request queue is full. Try again later. */
+  /** The node has too many connections or requests in flight, or its request queue is full. Try again later. */
   busy: 503,
   /** The node has no room for more data. Delete some, or give it a larger heap. */
   out_of_memory: 507,

@@ -5,6 +5,7 @@ import { originForm, tidyPath } from "../../http/addressed.ts";
 import { allowing } from "../../http/methods.ts";
 import type { Grant, Right } from "../access/rights.ts";
 import type { Host } from "../host.ts";
+import { inFlight } from "../limits/in-flight.ts";
 import { uploads } from "../limits/uploads.ts";
 import type { Guard } from "../access/guard.ts";
 import {
@@ -128,8 +129,10 @@ async function handleRoute(
       ["Upgrade", "websocket", "Connection", "Upgrade, close"],
     );
   }
-  const [, handler] = methodsAt(api.routes, path)![method]!;
-  const answer = await handler(new URLSearchParams(query), request, response, path);
+  const [right, handler] = methodsAt(api.routes, path)![method]!;
+  const run = () => handler(new URLSearchParams(query), request, response, path);
+  // An operator must be able to act on an overloaded node.
+  const answer = await (right === "operate" ? run() : inFlight.during(request, run));
   if (answer !== undefined) sendJson(response, 200, answer);
 }
 

@@ -13,7 +13,6 @@ import type { Socket } from "node:net";
 import { peerPath } from "../peers/handshake.ts";
 import { errorBody, statusOf } from "../http/http.ts";
 
-/** Each connection may also hold a small body in memory. */
 const connectionsMax = 10_000;
 /** How long a connection above the limit has for its first bytes, and then for reading its refusal. */
 const patienceMs = 1_000;

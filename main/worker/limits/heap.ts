@@ -2,6 +2,8 @@
 import { getHeapStatistics } from "node:v8";
 
 export const mebibyte = 2 ** 20;
+/** What the program takes without any data. */
+export const programBytes = 32 * mebibyte;
 /** The largest young generation that V8 chooses by itself. */
 const youngBytesMax = 192 * mebibyte;
 

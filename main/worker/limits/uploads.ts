@@ -1,12 +1,13 @@
 /**
  * One budget for the large bodies of all requests. A body counts from the moment its length is known until its request is
  * answered, because its value is in memory that long. Small bodies do not count, so slow uploads cannot lock them out.
+ * Bodies of all sizes also need room in the heap (./in-flight).
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { HttpError } from "../http/http.ts";
 import { heapBytesMax, mebibyte, sizeText } from "./heap.ts";
 
-const smallBytesMax = 64 * 1024;
+export const smallBytesMax = 64 * 1024;
 
 class Uploads {
   /** The largest body always fits. */

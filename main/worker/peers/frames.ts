@@ -17,6 +17,8 @@ import { compress, compressAboveBytes, decompress } from "../../storage/compress
  */
 export const frameBytesMax = (16 * 1024 - 64) * 1024;
 const headerBytes = 4;
+/** What a message takes on the heap besides its encoded size. */
+export const messageBytes = 1_024;
 /** The first byte of the header. */
 const [plain, compressed, json] = [0, 1, 2];
 
@@ -38,11 +40,10 @@ export function encodeFrame(value: unknown): Buffer {
 }
 
 /**
- * Encodes a frame and compresses it when that makes it shorter. For peers only: between a node and the lab on the same
+ * Compresses a frame of `encodeFrame` when that makes it shorter. For peers only: between a node and the lab on the same
  * machine, compression would be wasted work.
  */
-export function encodeShortFrame(value: unknown): Buffer {
-  const frame = encodeFrame(value);
+export function shortFrame(frame: Buffer): Buffer {
   const short = compress(frame.subarray(headerBytes));
   if (short === null) return frame;
   return headed(Buffer.concat([frame.subarray(0, headerBytes), short]), compressed);
@@ -63,10 +64,14 @@ function headed(frame: Buffer, kind: number): Buffer {
   return frame;
 }
 
-/** Splits a stream of chunks into values. Holds at most one unfinished frame. */
+/** Splits a stream of chunks into values. */
 export class FrameDecoder {
+  /** The size of the last value that `next` returned, after decompression. */
+  lastBytes = 0;
   readonly #bytesMax: number;
   #chunks: Buffer[] = [];
+  /** Where the next frame begins in the first chunk. */
+  #at = 0;
   #size = 0;
   /** Chunks are joined only when they have this many bytes: the next header, or its whole frame. */
   #needed = headerBytes;
@@ -76,31 +81,51 @@ export class FrameDecoder {
     this.#bytesMax = bytesMax;
   }
 
-  /** Bytes of the unfinished frame. */
+  /** Bytes that are not decoded yet. */
   get pendingBytes(): number {
     return this.#size;
   }
 
   /** Returns the values that this chunk completes. After a FrameError the stream cannot be used any more. */
   push(chunk: Buffer): unknown[] {
+    this.add(chunk);
+    const values: unknown[] = [];
+    while (this.hasFrame()) values.push(this.next());
+    return values;
+  }
+
+  /** Keeps the chunk without decoding it. */
+  add(chunk: Buffer): void {
     this.#chunks.push(chunk);
     this.#size += chunk.length;
-    const values: unknown[] = [];
-    if (this.#size < this.#needed) return values;
-    const bytes = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks, this.#size);
-    let at = 0;
-    for (;;) {
-      this.#needed = headerBytes + (at + headerBytes > bytes.length ? 0 : this.#lengthAt(bytes, at));
-      const [start, end] = [at + headerBytes, at + this.#needed];
-      if (end > bytes.length) break;
-      if (bytes[at] === json) values.push(decodeJson(bytes.toString("utf8", start, end)));
-      else if (bytes[at] === plain) values.push(decode(bytes, start, end));
-      else values.push(decode(this.#decompress(bytes.subarray(start, end))));
-      at = end;
+  }
+
+  /** Throws FrameError. */
+  hasFrame(): boolean {
+    if (this.#size < this.#needed) return false;
+    if (this.#chunks.length > 1) {
+      this.#chunks[0] = this.#chunks[0]!.subarray(this.#at);
+      this.#chunks = [Buffer.concat(this.#chunks, this.#size)];
+      this.#at = 0;
     }
-    this.#size -= at;
-    this.#chunks = this.#size > 0 ? [bytes.subarray(at)] : [];
-    return values;
+    this.#needed = headerBytes + this.#lengthAt(this.#chunks[0]!, this.#at);
+    return this.#size >= this.#needed;
+  }
+
+  /** Decodes one frame, right after `hasFrame` has returned true. Throws FrameError. */
+  next(): unknown {
+    const bytes = this.#chunks[0]!;
+    const [kind, start, end] = [bytes[this.#at], this.#at + headerBytes, this.#at + this.#needed];
+    this.#size -= this.#needed;
+    this.#needed = headerBytes;
+    this.#at = this.#size > 0 ? end : 0;
+    if (this.#size === 0) this.#chunks = [];
+    this.lastBytes = end - start;
+    if (kind === json) return decodeJson(bytes.toString("utf8", start, end));
+    if (kind === plain) return decode(bytes, start, end);
+    const whole = this.#decompress(bytes.subarray(start, end));
+    this.lastBytes = whole.length;
+    return decode(whole);
   }
 
   #lengthAt(bytes: Buffer, at: number): number {

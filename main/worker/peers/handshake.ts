@@ -49,6 +49,8 @@ export interface Identity {
   readonly forms?: CompactForms;
   /** The deltas that the node reads and writes. Only their format is sent. */
   readonly deltas?: MessageDeltas;
+  /** Not sent: the kinds of message that still go to a peer that is far behind in reading. */
+  readonly controlKinds?: ReadonlySet<string>;
 }
 
 const nonce = z.string().regex(/^[0-9a-f]{64}$/);

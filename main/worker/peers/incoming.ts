@@ -3,7 +3,8 @@
  * from the node that proved its name are accepted.
  *
  * Whatever arrives is confirmed within a second, by one byte, so that the dialer can tell a connection that leads
- * nowhere any more (./outgoing). Dialers of earlier releases ignore these bytes.
+ * nowhere any more (./outgoing). Dialers of earlier releases ignore these bytes. A connection that waits for
+ * the intake (./intake) goes on confirming, because its node is only slow.
  */
 import { Socket } from "node:net";
 import type { Duplex } from "node:stream";
@@ -11,7 +12,7 @@ import { isVectorClock } from "../../../shared/clock/vector-clock.ts";
 import { ItemReader } from "./compact/items.ts";
 import { recoded } from "./deltas.ts";
 import type { Envelope } from "../../../shared/node/types.ts";
-import { encodeFrame, FrameDecoder } from "./frames.ts";
+import { encodeFrame, FrameDecoder, messageBytes } from "./frames.ts";
 import {
   checkProof,
   HandshakeError,
@@ -27,6 +28,7 @@ import {
   refuse,
   upgradeResponse,
 } from "./handshake.ts";
+import type { Inlet } from "./intake.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import type { Tls } from "../tls/tls.ts";
 
@@ -34,6 +36,8 @@ export interface IncomingOwner {
   readonly identity: Identity;
   readonly secret: string;
   readonly tls?: Tls | undefined;
+  /** When absent, the connection is always read. */
+  readonly inlet?: Inlet;
   received(envelope: Envelope): void;
   stranger(from: string, reason: string): void;
   /** The dialer has proved that it is this process. */
@@ -56,6 +60,8 @@ export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: 
   let hello: Introduction | null = null;
   let proved: string | null = null;
   let confirming: NodeJS.Timeout | undefined;
+  let isWaiting = false;
+  let hasEnded = false;
 
   const turnAway = (reason: string, kind?: RefusalKind) => {
     clearTimeout(timeout);
@@ -71,6 +77,7 @@ export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: 
     if (proved !== null) {
       const envelopes =
         Array.isArray(frame) && me.forms !== undefined ? me.forms.read(items, frame) : [frame];
+      owner.inlet?.took(decoder.lastBytes + messageBytes * envelopes.length);
       for (const envelope of envelopes) {
         if (!isEnvelopeOf(envelope, proved))
           throw new HandshakeError("it sent a malformed message, or one of another node");
@@ -94,19 +101,41 @@ export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: 
   };
   const confirm = () => {
     confirming = undefined;
-    if (socket.writable) socket.write(".");
+    if (!socket.writable) return;
+    socket.write(".");
+    if (isWaiting) confirming = setTimeout(confirm, confirmAfterMs).unref();
   };
-  const onData = (chunk: Buffer) => {
-    if (proved !== null) confirming ??= setTimeout(confirm, confirmAfterMs).unref();
+  const read = () => {
     try {
-      for (const frame of decoder.push(chunk)) onFrame(frame);
+      while (decoder.hasFrame()) {
+        if (proved !== null && owner.inlet?.hasRoom === false) return wait(owner.inlet);
+        onFrame(decoder.next());
+      }
+      if (hasEnded) socket.end();
     } catch (error) {
       // The reason becomes part of a sentence, so it loses its full stop.
       turnAway(messageOf(error).replace(/\.$/, ""), refusalKindOf(error));
     }
   };
+  const wait = (inlet: Inlet) => {
+    isWaiting = true;
+    socket.pause();
+    inlet.wait(() => {
+      isWaiting = false;
+      read();
+      if (!isWaiting) socket.resume();
+    });
+  };
+  const onData = (chunk: Buffer) => {
+    if (proved !== null) confirming ??= setTimeout(confirm, confirmAfterMs).unref();
+    decoder.add(chunk);
+    if (!isWaiting) read();
+  };
   socket.on("error", () => socket.destroy());
-  socket.on("end", () => socket.end());
+  socket.on("end", () => {
+    hasEnded = true;
+    if (!isWaiting) socket.end();
+  });
   socket.on("close", () => clearTimeout(timeout));
   if (socket instanceof Socket) socket.setKeepAlive(true, keepAliveMs);
   socket.write(upgradeResponse);

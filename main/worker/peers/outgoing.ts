@@ -17,7 +17,7 @@ import { parseAddress } from "./address.ts";
 import { ItemWriter } from "./compact/items.ts";
 import { type Recode, recoded } from "./deltas.ts";
 import type { Envelope, OutgoingMessage } from "../../../shared/node/types.ts";
-import { encodeFrame, encodeJsonFrame, encodeShortFrame, FrameDecoder, FrameError } from "./frames.ts";
+import { encodeFrame, encodeJsonFrame, FrameDecoder, FrameError, shortFrame } from "./frames.ts";
 import {
   checkProof,
   HandshakeError,
@@ -32,6 +32,7 @@ import {
   readIntroduction,
 } from "./handshake.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
+import { Unflushed } from "./unflushed.ts";
 import type { Tls } from "../tls/tls.ts";
 
 export interface OutgoingOwner {
@@ -59,6 +60,8 @@ export interface OutgoingOwner {
 
 /** Number of bytes that may wait for a peer that does not read. */
 const queuedBytesMax = 16 * 1024 * 1024;
+/** Beyond that, only control messages are written, up to this many. Without a limit, they too could fill the memory. */
+const controlMessagesMax = 100_000;
 /** Number of messages that may wait for a handshake. */
 const queuedMessagesMax = 10_000;
 /** After a failed dial, messages fail at once for this long, so that a busy node does not dial thousands of times. */
@@ -68,6 +71,8 @@ const connectPatienceMs = 500;
 /** How long a peer may take to confirm that something has arrived. */
 const confirmTimeoutMs = 5_000;
 const responseHeadBytesMax = 4096;
+/** The size that is assumed for a compact message, whose values are short. */
+const compactBytes = 1_024;
 
 const notANode = "what answers there is not a Lightcone node";
 
@@ -101,8 +106,9 @@ export class Outgoing {
   #state: State = "idle";
   #socket: Socket | null = null;
   #queue: OutgoingMessage[] = [];
-  /** Written but not yet taken by the operating system. */
-  #unflushed: OutgoingMessage[] = [];
+  #unflushed = new Unflushed();
+  /** Control messages that were written since too many bytes wait. */
+  #controlMessages = 0;
   /** Frames that this turn will send. */
   #frames: Buffer[] = [];
   /** Compact messages that follow those frames. Each connection begins without known names. */
@@ -143,7 +149,7 @@ export class Outgoing {
     const bytes = frames.length === 1 ? frames[0]! : Buffer.concat(frames);
     // TLS reports every write as done only later, and without "drain".
     this.#socket.write(bytes, this.#owner.tls && this.#afterWrite());
-    if (this.#socket.writableLength === 0) this.#unflushed = [];
+    if (this.#socket.writableLength === 0) this.#unflushed.clear();
     if (this.#unconfirmed === undefined && this.#peer?.confirms && !this.#owner.isPatient)
       this.#awaitConfirmation(this.#socket);
   }
@@ -199,7 +205,7 @@ export class Outgoing {
       clearTimeout(timeout);
       if (this.#socket === socket) this.#end();
     });
-    socket.on("drain", () => (this.#unflushed = []));
+    socket.on("drain", () => this.#unflushed.clear());
     socket.once(tls === undefined ? "connect" : "secureConnect", () => {
       socket.write(
         `GET ${peerPath} HTTP/1.1\r\nHost: ${this.address}\r\nConnection: Upgrade\r\nUpgrade: ${peerUpgrade}\r\n\r\n`,
@@ -218,9 +224,9 @@ export class Outgoing {
 
   /** Makes the callback of a write that holds all messages so far. */
   #afterWrite(): (error?: Error | null) => void {
-    const last = this.#unflushed.at(-1)!;
+    const last = this.#unflushed.messages.at(-1)!;
     return (error) => {
-      if (!error) this.#unflushed.splice(0, this.#unflushed.indexOf(last) + 1);
+      if (!error) this.#unflushed.clearUpTo(last);
     };
   }
 
@@ -307,21 +313,29 @@ export class Outgoing {
     const socket = this.#socket!;
     const { node } = message.to;
     if (node !== null && node !== this.node) return this.#misdirected(message, socket);
-    if (socket.writableLength > queuedBytesMax) {
+    if (socket.writableLength <= queuedBytesMax) this.#controlMessages = 0;
+    else if (!this.#passesBacklog(message)) {
       this.trouble = "it does not read";
       this.#fail([message]);
       return;
     }
     if (this.#items.isFull) this.#frameItems();
+    let plainBytes = compactBytes;
     if (!this.#owner.identity.forms?.write(this.#items, message.envelope, this.#forms)) {
       const frame = frameOf(recoded(message.envelope, this.#shorten));
       if (frame === null) this.#beginDeltas();
       // The message is at fault and not the peer, so the peer must not be suspected for it.
       if (frame === null) return this.#owner.failed(this, [message]);
       this.#frameItems();
-      this.#add(frame);
+      plainBytes = frame.length;
+      this.#add(shortFrame(frame));
     }
-    this.#unflushed.push(message);
+    this.#unflushed.add(message, plainBytes);
+  }
+
+  #passesBacklog({ envelope }: OutgoingMessage): boolean {
+    const isControl = this.#owner.identity.controlKinds?.has(envelope.body.kind) === true;
+    return isControl && ++this.#controlMessages <= controlMessagesMax;
   }
 
   /** Later messages refer to none before them. */
@@ -360,7 +374,7 @@ export class Outgoing {
 
   /** Returns the messages that were written, and may have left or not. */
   #reset(): readonly OutgoingMessage[] {
-    const perhaps = this.#unflushed;
+    const perhaps = this.#unflushed.messages;
     this.#stopWaiting();
     this.#peer = null;
     this.#state = "idle";
@@ -369,7 +383,7 @@ export class Outgoing {
     this.#items.take();
     this.#shorten = undefined;
     this.#queue = [];
-    this.#unflushed = [];
+    this.#unflushed = new Unflushed();
     return perhaps;
   }
 
@@ -396,7 +410,7 @@ export class Outgoing {
 /** Returns null for a message that is too large for a frame: many large siblings of one key, for example. */
 function frameOf(envelope: Envelope): Buffer | null {
   try {
-    return encodeShortFrame(envelope);
+    return encodeFrame(envelope);
   } catch (error) {
     if (error instanceof FrameError) return null;
     throw error;

@@ -23,10 +23,12 @@ import type {
   NodeKind,
   OutgoingMessage,
 } from "../../../shared/node/types.ts";
+import { heapBytesMax } from "../limits/heap.ts";
 import { Channel } from "./channel.ts";
 import { describeSkew } from "./clock-skew.ts";
 import { HandshakeError, type Identity, type Introduction, refusalKindOf } from "./handshake.ts";
 import { acceptPeer } from "./incoming.ts";
+import { Intake } from "./intake.ts";
 import { isOlder } from "./namesake.ts";
 import { Outgoing } from "./outgoing.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
@@ -54,6 +56,8 @@ export interface PeersOwner {
   readonly tls?: Tls | undefined;
   readonly kind: NodeKind;
   received(envelope: Envelope): void;
+  /** Peers are not read until `turnBegan` is called (./intake). */
+  endTurn(): void;
   /** `undelivered` messages certainly never left. */
   unreachable(to: Destination, undelivered: readonly MessageId[]): void;
   /** `rule` is the name of the rule that dropped the message, if it has one. */
@@ -91,6 +95,7 @@ export class Peers {
   /** Addresses that turned out to be this node's own; a seed may be one. So may a name that is out of date. */
   readonly #own = new Set<string>();
   readonly #repeats = new Repeats();
+  readonly #intake = new Intake(heapBytesMax() / 32, () => this.#owner.endTurn());
   #diverted: ((message: OutgoingMessage) => void) | null = null;
   #hasHungUp = false;
   #closed = false;
@@ -146,6 +151,10 @@ export class Peers {
     this.#touched.clear();
   }
 
+  turnBegan(): void {
+    this.#intake.turnBegan();
+  }
+
   /** Takes over a connection that asked the HTTP server for an upgrade to a peer connection. */
   accept(socket: Duplex, head: Buffer, remote: string): void {
     if (this.#hasHungUp) return void socket.destroy();
@@ -155,6 +164,7 @@ export class Peers {
       identity: this.#owner.identity,
       secret: this.#owner.secret,
       tls: this.#owner.tls,
+      inlet: this.#intake.open(),
       received: (envelope) => {
         const channel = this.#channelsByNode.get(envelope.from);
         if (channel === undefined) this.#received(envelope);

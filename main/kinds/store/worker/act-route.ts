@@ -34,10 +34,13 @@ export async function handleAct(
   response: ServerResponse,
 ): Promise<void> {
   const act = parseAct(await readJson(request, bodyBytesMax, expected));
-  host.ask<StoreOutcomes["act"]>({ kind: "act", act }, (outcome, id) => {
-    const answer = outcome.ok ? outcome.result : outcome.error;
-    if (answer.ok) sendJson(response, 200, { ...answer, request_id: id });
-    else sendJson(response, statusOf[answer.code], errorBody(answer.code, answer.message));
+  await new Promise<void>((resolve) => {
+    host.ask<StoreOutcomes["act"]>({ kind: "act", act }, (outcome, id) => {
+      resolve();
+      const answer = outcome.ok ? outcome.result : outcome.error;
+      if (answer.ok) sendJson(response, 200, { ...answer, request_id: id });
+      else sendJson(response, statusOf[answer.code], errorBody(answer.code, answer.message));
+    });
   });
 }
 

@@ -12,6 +12,7 @@ import type { Adapter, NodeCallbacks, NodeSetup } from "../../../worker/adapter.
 import { heapBytesMax } from "../../../worker/limits/heap.ts";
 import { OptionsError, type TypedFlags } from "../../../worker/options.ts";
 import { forms } from "./compact-forms.ts";
+import { controlKinds } from "./control-messages.ts";
 import { dataBytesMax } from "./data-limit.ts";
 import { extendStore } from "./extension.ts";
 import { MergeFileError } from "./merges/merge-function.ts";
@@ -62,7 +63,13 @@ async function open(options: StoreOptions, callbacks: NodeCallbacks): Promise<Ad
     settings,
     peers: seeds.map((address) => ({ node: null, address })),
     layout: { ...layout, rowBytes },
-    handshake: { agreement: store.agreement(settings), differences: store.differences, forms, deltas },
+    handshake: {
+      agreement: store.agreement(settings),
+      differences: store.differences,
+      forms,
+      deltas,
+      controlKinds,
+    },
     isSolitary: !gossip,
     feedPaths: [subscribePath],
     isSeen: (name, op) => isCounted(name, op) || hasLine(name),

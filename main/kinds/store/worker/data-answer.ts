@@ -89,7 +89,7 @@ function notFound(key: Key, isStrong: boolean): ReturnType<typeof errorBody>["er
 }
 
 export function sendFailure(response: Responder, key: Key, error: OperationError): void {
-  sendJson(response, statusOf[error.code], {
+  const body = {
     ...errorBody(error.code, error.message, error.definite, { shortfall: error.shortfall }),
     key,
     ...(error.leader !== undefined && { leader: error.leader }),
@@ -99,5 +99,6 @@ export function sendFailure(response: Responder, key: Key, error: OperationError
       failed_nodes: error.failed,
       quorum_achieved: false,
     },
-  });
+  };
+  sendJson(response, statusOf[error.code], body, error.code === "busy" ? ["Retry-After", "1"] : []);
 }

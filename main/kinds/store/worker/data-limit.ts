@@ -4,17 +4,23 @@
  *
  * Data may take half of the heap. The rest is for requests, snapshots and the garbage collector, which can waste a third
  * of a page on long values.
+ *
+ * Rows that only a backlog keeps in memory are not data, and deleting data is no remedy for them: those whose successors
+ * wait for the disk, and a long tail of unapplied Raft entries. They count as in flight (main/worker/limits/in-flight).
  */
 import { isDeleted, type KeyState } from "../../../../shared/clock/dotted.ts";
 import type { Replica } from "../../../../shared/kinds/store/replica/replica.ts";
 import type { MemoryLevel, MemoryReport } from "../../../../shared/kinds/store/replication/memory.ts";
 import type { Mutation } from "../../../../shared/node/tables/types.ts";
-import { mebibyte } from "../../../worker/limits/heap.ts";
+import type { Tables } from "../../../../shared/node/tables/tables.ts";
+import { programBytes } from "../../../worker/limits/heap.ts";
+import type { Holdings } from "../../../worker/limits/in-flight.ts";
 import { adviceFor, describeContents, type MemoryPart, type MemoryUse, warningShare } from "./memory-use.ts";
 import { rowBytes } from "./row-bytes.ts";
+import { UnsavedRows } from "./unsaved-rows.ts";
 
-/** What the program takes without any data. */
-const ownBytes = 32 * mebibyte;
+/** Up to this share of the limit, unapplied Raft entries count as data, which they are about to become. */
+const unappliedShare = 1 / 8;
 
 interface Stage {
   /** Share of the limit at which it begins. */
@@ -48,31 +54,62 @@ const calmShare = 0.05;
 
 /** Writes are refused from this size of the data on. */
 export const dataBytesMax = (heapBytes: number): number =>
-  Math.floor(Math.max(heapBytes - ownBytes, heapBytes / 4) / 2);
+  Math.floor(Math.max(heapBytes - programBytes, heapBytes / 4) / 2);
 
-export class DataLimit {
+/** Bytes of rows by part. `raftLog` is included in `live`. */
+const noRows = () => ({ live: 0, tombstones: 0, hints: 0, metadata: 0, raftLog: 0 });
+
+export class DataLimit implements Holdings {
+  readonly unsaved: UnsavedRows;
   readonly #bytesMax: number;
   readonly #replica: Replica;
   readonly #notice: (line: string) => void;
   /** The stored rows, and those on their way to the disk. Only the core knows which of them await cleanup. */
-  readonly #rows = { live: 0, tombstones: 0, hints: 0, metadata: 0 };
-  #bytes = 0;
+  readonly #rows = noRows();
+  /** Those of them that an unsaved row replaces, as far as they were looked up. */
+  readonly #replaced = noRows();
   #reported: Stage = stages[0]!;
   #told: MemoryReport = { level: "free", contents: "", advice: "" };
 
-  constructor(bytesMax: number, replica: Replica, notice: (line: string) => void) {
+  constructor(
+    bytesMax: number,
+    replica: Replica,
+    tables: Pick<Tables, "mutation">,
+    notice: (line: string) => void,
+  ) {
+    this.unsaved = new UnsavedRows(tables, (row, sign) => count(this.#replaced, row, sign));
     this.#bytesMax = bytesMax;
     this.#replica = replica;
     this.#notice = notice;
   }
 
+  /** All rows in memory, backlog included. */
   get bytes(): number {
-    return this.#bytes;
+    return total(this.#rows);
+  }
+
+  get dataBytes(): number {
+    return this.bytes - this.unsaved.bytes - this.#raftBacklog(this.#rows.raftLog);
+  }
+
+  get unsavedBytes(): number {
+    return this.unsaved.bytes;
+  }
+
+  get replicatingBytes(): number {
+    return this.#replica.retainedBytes + this.#raftBacklog(this.#rows.raftLog);
+  }
+
+  get sharedBytes(): number {
+    let bytes = 0;
+    for (const { requests } of this.#replica.strong.groups) bytes += requests.loggedBytes;
+    return bytes;
   }
 
   get use(): MemoryUse {
     const { liveBytes, tombstoneBytes } = this.#replica.cleanup.unowned;
-    const { live, tombstones, hints, metadata } = this.#rows;
+    const data = this.#data();
+    const { live, tombstones, hints, metadata } = data;
     const parts = {
       live: live - liveBytes,
       tombstones: tombstones - tombstoneBytes,
@@ -80,7 +117,7 @@ export class DataLimit {
       awaiting_cleanup: liveBytes + tombstoneBytes,
       metadata,
     };
-    return { bytes: this.#bytes, limit_bytes: this.#bytesMax, parts };
+    return { bytes: total(data), limit_bytes: this.#bytesMax, parts };
   }
 
   get advice(): string {
@@ -89,18 +126,25 @@ export class DataLimit {
   }
 
   add(rows: Iterable<Mutation>): void {
-    for (const row of rows) this.#count(row, rowBytes(row));
+    for (const row of rows) count(this.#rows, row, 1);
+  }
+
+  /** The rows of a step. Raft entries are left out of the unsaved bytes, because they are in flight for longer. */
+  addUnsaved(rows: readonly Mutation[]): void {
+    const before = this.bytes - this.#rows.raftLog;
+    this.add(rows);
+    this.unsaved.add(rows, this.bytes - this.#rows.raftLog - before);
   }
 
   /** The row was replaced or deleted. */
   remove(row: Mutation): void {
-    this.#count(row, -rowBytes(row));
+    count(this.#rows, row, -1);
   }
 
   /** Logs the present level if it is news. Returns what the core must be told; null when it knows. */
   check(): MemoryReport | null {
-    const share = this.#bytes / this.#bytesMax;
-    if (this.#reported.from === 0 && share < warningShare) return null;
+    if (this.#reported.from === 0 && this.bytes < warningShare * this.#bytesMax) return null;
+    const share = total(this.#data()) / this.#bytesMax;
     const stage = stages.findLast(({ from }) => share >= from) ?? stages[0]!;
     if (stage.from > this.#reported.from || share < this.#reported.from - calmShare) this.#report(stage);
     const { level } = stage;
@@ -109,16 +153,47 @@ export class DataLimit {
     return (this.#told = { level, contents, advice: this.advice });
   }
 
-  #count(row: Mutation, bytes: number): void {
-    if (bytes === 0 || isExempt(row)) return;
-    this.#bytes += bytes;
-    this.#rows[partOf(row)] += bytes;
+  /** The rows without the backlog. */
+  #data(): Rows {
+    this.unsaved.findReplaced();
+    const [rows, replaced] = [this.#rows, this.#replaced];
+    const backlog = this.#raftBacklog(rows.raftLog - replaced.raftLog);
+    return {
+      live: rows.live - replaced.live - backlog,
+      tombstones: rows.tombstones - replaced.tombstones,
+      hints: rows.hints - replaced.hints,
+      metadata: rows.metadata - replaced.metadata,
+      raftLog: rows.raftLog - replaced.raftLog - backlog,
+    };
+  }
+
+  /** Raft measures its entries in characters, so only their proportion is taken from it. */
+  #raftBacklog(logBytes: number): number {
+    const allowed = unappliedShare * this.#bytesMax;
+    if (logBytes <= allowed) return 0;
+    let [unapplied, all] = [0, 0];
+    for (const { unappliedSize, raft } of this.#replica.strong.groups) {
+      unapplied += unappliedSize;
+      all += raft.log.bytesBetween(raft.log.base.index, raft.log.lastIndex);
+    }
+    return all === 0 ? 0 : Math.max(0, Math.floor((logBytes * unapplied) / all - allowed));
   }
 
   #report(stage: Stage): void {
     this.#reported = stage;
     this.#notice(`${stage.meaning}. ${describeContents(this.use)}${stage.from > 0 ? ` ${this.advice}` : ""}`);
   }
+}
+
+type Rows = ReturnType<typeof noRows>;
+
+const total = ({ live, tombstones, hints, metadata }: Rows): number => live + tombstones + hints + metadata;
+
+function count(rows: Rows, row: Mutation, sign: 1 | -1): void {
+  const bytes = sign * rowBytes(row);
+  if (bytes === 0 || isExempt(row)) return;
+  rows[partOf(row)] += bytes;
+  if (row.module === "raft" && row.table === "log") rows.raftLog += bytes;
 }
 
 /** These two rows are small. They do not count, so that data that fits an earlier release still fits. */

@@ -10,6 +10,9 @@ import type { Socket } from "node:net";
 import type { RequestId } from "../../../../shared/ids.ts";
 import type { RequestQueue } from "../../../../shared/node/request-queue.ts";
 import { admitted } from "../../../worker/http/admission.ts";
+import { inFlight } from "../../../worker/limits/in-flight.ts";
+import { inFlightBytes } from "../../../../shared/kinds/store/replication/in-flight.ts";
+import { sizeOf } from "../../../../shared/kinds/store/strong/operations.ts";
 import { valuesShown } from "../../../../shared/kinds/store/replication/shown.ts";
 import type { OperationOutcome, OperationResult } from "../../../../shared/kinds/store/replication/types.ts";
 import { sendFailure, sendResult, type Shown } from "./data-answer.ts";
@@ -38,24 +41,54 @@ export async function handleData(
   runData(service, await readDataRequest(target, request, service), request.socket, response);
 }
 
-/** Carries out a request that was found correct, and answers it. */
+/** Carries out a request that was found correct, and answers it. It counts as in flight until then. */
 export function runData(service: DataService, asked: DataRequest, socket: Socket, response: Responder): void {
-  if (!service.queue.isLimited) return runAdmitted(service, asked, response);
+  const { value, expected } = asked;
+  let bytes = inFlightBytes(value);
+  if (expected !== undefined) bytes += 2 * sizeOf(expected);
+  try {
+    inFlight.open(bytes, value?.length ?? 0);
+  } catch (refusal) {
+    return sendError(response, refusal);
+  }
+  const close = (): void => {
+    inFlight.close(bytes);
+    bytes = 0;
+  };
+  if (!service.queue.isLimited) return runAdmitted(service, asked, response, close);
   admitted(service.queue, socket)
-    .then((queuedMs) => runAdmitted(service, queuedMs > 0 ? { ...asked, queuedMs } : asked, response))
-    .catch((error: unknown) => sendError(response, error));
+    .then((queuedMs) => runAdmitted(service, queuedMs > 0 ? { ...asked, queuedMs } : asked, response, close))
+    .catch((error: unknown) => {
+      close();
+      sendError(response, error);
+    });
 }
 
-function runAdmitted({ tokens, run, show }: DataService, asked: DataRequest, response: Responder): void {
-  run(asked, (outcome, id) => {
-    if (!outcome.ok) {
-      sendFailure(response, asked.key, outcome.error);
-      return;
-    }
-    const { result } = outcome;
-    const send = (shown: Shown) => sendResult(response, tokens, asked, result, shown, id);
-    const shown = result.raft === undefined ? show(result) : { values: valuesShown(result) };
-    if (shown instanceof Promise) shown.then(send).catch((error: unknown) => sendError(response, error));
-    else send(shown);
-  });
+function runAdmitted(service: DataService, asked: DataRequest, response: Responder, close: () => void): void {
+  try {
+    service.run(asked, (outcome, id) => {
+      const sending = respond(service, asked, response, outcome, id);
+      if (sending === undefined) close();
+      else void sending.finally(close);
+    });
+  } catch (error) {
+    close();
+    throw error;
+  }
+}
+
+/** Returns a promise while a merge function runs. */
+function respond(
+  { tokens, show }: DataService,
+  asked: DataRequest,
+  response: Responder,
+  outcome: OperationOutcome,
+  id: RequestId,
+): Promise<void> | void {
+  if (!outcome.ok) return sendFailure(response, asked.key, outcome.error);
+  const { result } = outcome;
+  const send = (shown: Shown) => sendResult(response, tokens, asked, result, shown, id);
+  const shown = result.raft === undefined ? show(result) : { values: valuesShown(result) };
+  if (!(shown instanceof Promise)) return send(shown);
+  return shown.then(send).catch((error: unknown) => sendError(response, error));
 }

@@ -4,9 +4,11 @@ import { isPartMessage } from "../../../../shared/kinds/store/cluster-snapshots/
 import { recoveredEvent } from "../../../../shared/kinds/store/replica/recovered-event.ts";
 import type { Replica } from "../../../../shared/kinds/store/replica/replica.ts";
 import type { MessageBody } from "../../../../shared/kinds/store/replica/types.ts";
+import type { NodeInput } from "../../../../shared/node/types.ts";
 import { now } from "../../../time.ts";
 import type { Extension, NodeParts } from "../../../worker/adapter.ts";
 import type { HostHooks } from "../../../worker/host.ts";
+import { inFlight } from "../../../worker/limits/in-flight.ts";
 import { recoveryReport } from "../../../worker/node-storage.ts";
 import { OptionsError } from "../../../worker/options.ts";
 import { NamesakeError } from "../../../worker/peers/namesake.ts";
@@ -110,18 +112,32 @@ function stepHooks(
 ): HostHooks {
   dataLimit.add(store.tables.rowsBeside([]));
   store.onReplaced((row) => dataLimit.remove(row));
+  store.onCommitted(() => dataLimit.unsaved.committed());
+  inFlight.holdings = dataLimit;
+  let isOverloaded = false;
   return {
-    beforeStep() {
+    beforeStep(input) {
       const report = dataLimit.check();
-      return report && { kind: "memory", ...report };
+      if (report !== null) return { kind: "memory", ...report };
+      if (!bringsWrites(input) || inFlight.isExhausted === isOverloaded) return null;
+      isOverloaded = !isOverloaded;
+      return { kind: "overload", isOverloaded };
     },
+    turnBegan: () => dataLimit.unsaved.turnBegan(),
     afterStep({ mutations }) {
       manySiblings.observe(mutations);
-      if (mutations.length > 0) dataLimit.add(mutations);
+      if (mutations.length > 0) dataLimit.addUnsaved(mutations);
       if (replica.zoneRefusal !== null) return new OptionsError(replica.zoneRefusal);
       return replica.namesakeAt === null ? null : new NamesakeError(node, replica.namesakeAt);
     },
   };
+}
+
+/** True for the messages in which other nodes pass on the requests of their clients. */
+function bringsWrites(input: NodeInput): boolean {
+  if (input.kind !== "message") return false;
+  const { kind } = input.envelope.body as MessageBody;
+  return kind === "FORWARD" || kind === "PROPOSE";
 }
 
 const leaveAdvice = (

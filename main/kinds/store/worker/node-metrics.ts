@@ -15,6 +15,7 @@ import type { DataOperation, Emitted, IsSeen } from "../../../../shared/node/typ
 import type { NodeParts } from "../../../worker/adapter.ts";
 import type { ConnectionLimit } from "../../../worker/limits/connections.ts";
 import { heapBytesMax } from "../../../worker/limits/heap.ts";
+import { inFlight } from "../../../worker/limits/in-flight.ts";
 import { uploads } from "../../../worker/limits/uploads.ts";
 import type { NodeStorage } from "../../../worker/node-storage.ts";
 import type { MemoryUse } from "./memory-use.ts";
@@ -218,6 +219,21 @@ export function limitMetrics(data: MemoryUse, connections: ConnectionLimit): Met
     gauge("lightcone_resident_memory_bytes", "Resident memory of the process.", rss),
     gauge("lightcone_upload_bytes", "Large bodies of requests in flight.", uploads.bytes),
     gauge("lightcone_upload_limit_bytes", "Budget of all large bodies together.", uploads.bytesMax),
+    gauge(
+      "lightcone_in_flight_bytes",
+      "Estimated memory of requests and replication in flight.",
+      inFlight.bytes,
+    ),
+    gauge(
+      "lightcone_in_flight_limit_bytes",
+      "Size at which requests are refused as busy.",
+      inFlight.bytesMax,
+    ),
+    counter(
+      "lightcone_in_flight_refused_total",
+      "Requests that were refused at that size.",
+      inFlight.refused,
+    ),
     gauge("lightcone_connections", "Open connections to the node's port.", connections.count),
     gauge("lightcone_connections_limit", "Connections above which clients are refused.", connections.max),
     counter("lightcone_connections_refused_total", "Connections that were refused.", connections.refused),

@@ -208,10 +208,13 @@ async function handleCall(
   const args = await readArguments(request);
   const token = isReplicated ? tokenOf(request) : undefined;
   await admitted(host.queue, request.socket);
-  host.call<CallOutcome>({ kind: "call", module, reducer, args, isReplicated, token }, (outcome, id) => {
-    if (!outcome.ok) return sendError(response, callError(outcome.error));
-    const { result, changed, index, repeated } = outcome;
-    sendJson(response, 200, { module, reducer, result, changed, index, repeated, request_id: id });
+  await new Promise<void>((resolve) => {
+    host.call<CallOutcome>({ kind: "call", module, reducer, args, isReplicated, token }, (outcome, id) => {
+      resolve();
+      if (!outcome.ok) return sendError(response, callError(outcome.error));
+      const { result, changed, index, repeated } = outcome;
+      sendJson(response, 200, { module, reducer, result, changed, index, repeated, request_id: id });
+    });
   });
 }
 

@@ -1,5 +1,6 @@
 /** Estimates the heap that a row of the store takes. */
 import type { KeyState } from "../../../../shared/clock/dotted.ts";
+import { stringBytes } from "../../../../shared/kinds/store/replication/in-flight.ts";
 import type { Mutation } from "../../../../shared/node/tables/types.ts";
 
 /** The mutation, and its places in the tables and in the core. */
@@ -52,6 +53,4 @@ function valueBytes(value: unknown): number {
   return bytes;
 }
 
-/** V8 keeps a text with one byte for each character, or with two if any is beyond Latin-1. */
-const wide = /[\u0100-\uffff]/;
-const textBytes = (text: string): number => fieldOverhead + (wide.test(text) ? 2 : 1) * text.length;
+const textBytes = (text: string): number => fieldOverhead + stringBytes(text);

@@ -70,7 +70,7 @@ export function serviceOf(parts: NodeParts, own: StoreParts): Service {
   const host: StoreHost = parts.host;
   const replica = parts.core as Replica;
   const subject = { options, node, address, life, replica };
-  const dataLimit = new DataLimit(own.bytesMax, replica, callbacks.notice);
+  const dataLimit = new DataLimit(own.bytesMax, replica, store.tables, callbacks.notice);
   const seeds = new Seeds(node, options.seeds, callbacks.notice);
   const operations = new OperationMetrics();
   const replication = new ReplicationMetrics();

@@ -26,9 +26,12 @@ export function addsData(modules: readonly Module[], operation: Operation): bool
   }
 }
 
-/** False when the message must be dropped as if it was lost. Then nothing of it is stored or acknowledged. */
+/**
+ * False when the message must be dropped as if it was lost. Then nothing of it is stored or acknowledged. An overloaded
+ * leader drops proposals, which their sender repeats.
+ */
 export function hasRoomFor(memory: Memory, modules: readonly Module[], body: MessageBody): boolean {
-  if (memory.takesCopies) return true;
+  if (memory.takesCopies && !(memory.isOverloaded && body.kind === "PROPOSE")) return true;
   switch (body.kind) {
     case "REPLICATE":
       return memory.takes(body.key, body.state);

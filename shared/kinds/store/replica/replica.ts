@@ -243,6 +243,11 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     return this.#parts.coordinator.isIdle && this.#strong.store.mayStop;
   }
 
+  /** The memory of eventual operations in flight that the host cannot count (../replication/memory). */
+  get retainedBytes(): number {
+    return this.#parts.memory.retainedBytes;
+  }
+
   /** The number of keys that this life has sent to their new owners because the ring changed. */
   get keysHandedOver(): number {
     return this.#parts.handover.sent;
@@ -493,6 +498,9 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
         break;
       case "memory":
         memory.report = command;
+        break;
+      case "overload":
+        memory.isOverloaded = command.isOverloaded;
         break;
       case "cleanup":
         this.#parts.cleanup.request();

@@ -4,7 +4,8 @@
  * A real process has two duties beyond those in shared/node/types:
  * 1. Stop as soon as `Replica.namesakeAt` is not null, and send nothing of that step, because another process has the
  *    right to this node's name. Stop also when `Replica.zoneRefusal` is not null.
- * 2. Give the command `memory` whenever the data reaches another level of the memory that the host has.
+ * 2. Give the command `memory` whenever the data reaches another level of the memory that the host has, and
+ *    `overload` before a forwarded request or a proposal, if that state has changed.
  */
 import type { Act, ActAnswer, BroadcastMessage, BroadcastState } from "../broadcast/types.ts";
 import type { VectorClock } from "../../../clock/vector-clock.ts";
@@ -133,6 +134,8 @@ export type StoreCommand =
   | { readonly kind: "drain" }
   /** The node's data has reached another level of its memory, or something else fills it. */
   | ({ readonly kind: "memory" } & MemoryReport)
+  /** Whether the operations in flight fill the memory that the host has for them. */
+  | { readonly kind: "overload"; readonly isOverloaded: boolean }
   /** Begins or ends a cleanup of the keys that the node does not own (POST and DELETE /api/v1/cleanup). */
   | { readonly kind: "cleanup" | "cancel-cleanup" }
   /** Joins through these addresses (POST /gossip/join). The seeds are tried automatically. */

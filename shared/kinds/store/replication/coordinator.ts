@@ -20,6 +20,7 @@ import { Copies } from "./copies.ts";
 import { EarlyRequests } from "./early-requests.ts";
 import type { ReplicationEffects } from "./effects.ts";
 import { Forwarder } from "./forwarder.ts";
+import { inFlightBytes } from "./in-flight.ts";
 import type { KeyStore } from "./key-store.ts";
 import { errorToSend, type Memory, outcomeReceived } from "./memory.ts";
 import type { Message, ReplicationMessage } from "./messages.ts";
@@ -304,7 +305,10 @@ export class Coordinator implements ReplicationPart {
     const { request, quorum, placement: asked } = start;
     const { id, key } = request;
     fx.rare.reached("a write that had to ask first");
+    const retainedBytes = start.replyTo === null ? 0 : inFlightBytes(request.value);
+    this.#memory.retainedBytes += retainedBytes;
     const resumeWrite: OperationStart["resumeWrite"] = (later, found, isEnough) => {
+      this.#memory.retainedBytes -= retainedBytes;
       const placement = this.#view.placement(key, quorum.n);
       const next = { ...start, placement, request: withFoundContext(request, found.state) };
       const successful = respondents(found);
@@ -342,7 +346,8 @@ export class Coordinator implements ReplicationPart {
   #receiveForward(fx: ReplicationEffects, from: NodeId, message: Message<"FORWARD">, about: About): void {
     const { request, epoch } = message;
     const { id, op, key } = request;
-    const checked = this.#check(fx, request);
+    const busy = this.#memory.refusalOfForwarded(request);
+    const checked = busy === null ? this.#check(fx, request) : { error: busy };
     if ("error" in checked || this.#isStopping || (this.#leaving && !this.#owns(key, checked.quorum.n))) {
       const error = "error" in checked ? errorToSend(checked.error) : this.#leavingError([]);
       if (this.#forwarded.addIfNew(id)) relay(fx, from, request, about, { ok: false, error });

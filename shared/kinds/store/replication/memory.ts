@@ -5,10 +5,14 @@
  * The host measures and reports the level. Clients are refused first, because they can get the reason. Copies from
  * other nodes are dropped only later: to their senders they are lost messages, which hints and anti-entropy make up
  * for. Deleting what the node holds works at every level, and makes room.
+ *
+ * Operations in flight take memory too. The host counts those of its own clients until their response. The core counts
+ * the rest, and refuses forwarded writes while the host reports overload.
  */
 import { isSeen, type KeyState } from "../../../clock/dotted.ts";
 import type { Key, NodeId } from "../../../ids.ts";
 import type { KeyStore } from "./key-store.ts";
+import type { Pending } from "./pending.ts";
 import { refusal } from "./quorum.ts";
 import type { ClientRequest, OperationError, OperationOutcome } from "./types.ts";
 
@@ -31,6 +35,9 @@ export interface MemoryReport {
 
 export class Memory {
   report: MemoryReport = { level: "free", contents: "", advice: "" };
+  isOverloaded = false;
+  /** The memory of operations that were forwarded here or have their response, and of the replies to reads. */
+  retainedBytes = 0;
   readonly #node: NodeId;
   readonly #store: KeyStore;
   readonly #isHeld: (key: Key) => boolean;
@@ -64,6 +71,23 @@ export class Memory {
     return op === "put" || (op === "delete" && !this.#hasRoomFor(key)) ? this.refusal : null;
   }
 
+  /** Null unless a request that another node has forwarded must be refused for overload. */
+  refusalOfForwarded({ op }: ClientRequest): OperationError | null {
+    if (!this.isOverloaded || op !== "put") return null;
+    const message = `${this.#node}, which coordinates this key, is overloaded. Try again in a moment, or send fewer requests at once.`;
+    return refusal("busy", message);
+  }
+
+  retain(operation: Pending, bytes: number): void {
+    operation.retainedBytes += bytes;
+    this.retainedBytes += bytes;
+  }
+
+  release(operation: Pending): void {
+    this.retainedBytes -= operation.retainedBytes;
+    operation.retainedBytes = 0;
+  }
+
   /** Whether this state from another node may be merged. */
   takes(key: Key, { versions }: KeyState): boolean {
     if (this.takesCopies || (this.#isHeld(key) && !this.#store.all.has(key))) return true;
@@ -77,12 +101,15 @@ export class Memory {
   }
 }
 
-/** Earlier releases have no HTTP status for "out_of_memory". So between nodes it travels as "too_large", with a mark. */
+/** Earlier releases know neither "out_of_memory" nor "busy" from a peer. So these travel as older codes, with a mark. */
 export function errorToSend(error: OperationError): OperationError {
+  if (error.code === "busy") return { ...error, code: "unavailable", isBusy: true };
   return error.code === "out_of_memory" ? { ...error, code: "too_large", isOutOfMemory: true } : error;
 }
 
 export function outcomeReceived(outcome: OperationOutcome): OperationOutcome {
-  if (outcome.ok || outcome.error.isOutOfMemory !== true) return outcome;
+  if (outcome.ok) return outcome;
+  if (outcome.error.isBusy === true) return { ok: false, error: { ...outcome.error, code: "busy" } };
+  if (outcome.error.isOutOfMemory !== true) return outcome;
   return { ok: false, error: { ...outcome.error, code: "out_of_memory" } };
 }

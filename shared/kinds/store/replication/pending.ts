@@ -70,6 +70,8 @@ export interface Pending extends OperationStart {
   repeated: boolean;
   /** For a write: the name in its dot. */
   writer: NodeId | null;
+  /** Its part of `Memory.retainedBytes`. */
+  retainedBytes: number;
 }
 
 export const openPending = (
@@ -96,6 +98,7 @@ export const openPending = (
   hash: "",
   repeated: false,
   writer: null,
+  retainedBytes: 0,
   resumeWrite: start.resumeWrite,
 });
 

@@ -20,6 +20,7 @@ import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { CoordinatorOptions } from "./coordinator-options.ts";
 import { type EarlyRead, EarlyReads } from "./early-reads.ts";
 import type { ReplicationEffects } from "./effects.ts";
+import { deduplicated } from "./in-flight.ts";
 import type { Message } from "./messages.ts";
 import { valueRead } from "./operation-log.ts";
 import { answer, failure, success, timedOut, tooFewReached } from "./outcomes.ts";
@@ -99,7 +100,11 @@ export class ReadPath {
     const read = this.#reads.get(message.request);
     if (!read) return fx.rare.reached("a late answer to a read");
     if (message.forgotten) read.forgotten = merge(read.forgotten, message.forgotten);
-    if (this.#take(read, from, message.state, message.insteadOf)) this.#settle(fx, read);
+    const { store, memory } = this.#options;
+    const { state, bytes } = deduplicated(message.state, store.get(read.request.key));
+    const isRepeated = read.answers.some(({ node }) => node === from);
+    if (!isRepeated) memory.retain(read, bytes);
+    if (this.#take(read, from, state, message.insteadOf)) this.#settle(fx, read);
   }
 
   /** `from` holds the state that was written back. */
@@ -381,6 +386,7 @@ export class ReadPath {
    */
   #finish(fx: ReplicationEffects, read: PendingRead): void {
     this.#early.delete(read);
+    this.#options.memory.release(read);
     if (this.#options.config.readRepair === "off" || fx.rare.buggify("read repair left out")) return;
     for (const each of read.answers) repairAnswer(fx, this.#options, read, each, read.state);
   }

@@ -122,7 +122,9 @@ export type OperationErrorCode =
   /** The key already has too many concurrent versions. */
   | "too_large"
   /** The node has no memory for more data. */
-  | "out_of_memory";
+  | "out_of_memory"
+  /** The coordinator has no memory for more operations in flight. */
+  | "busy";
 
 export interface OperationError {
   readonly code: OperationErrorCode;
@@ -136,6 +138,8 @@ export interface OperationError {
   readonly leader?: NodeId | null;
   /** Between nodes: the code stands for "out_of_memory"; see memory. */
   readonly isOutOfMemory?: true;
+  /** Between nodes: the code stands for "busy". */
+  readonly isBusy?: true;
   readonly replicas: readonly NodeId[];
   readonly successful: readonly NodeId[];
   readonly failed: readonly NodeId[];

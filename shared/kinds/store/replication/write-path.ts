@@ -20,6 +20,7 @@ import type { NodeId, TimeMs } from "../../../ids.ts";
 import { sizeOf, stateBytesMax } from "./batch.ts";
 import type { CoordinatorOptions } from "./coordinator-options.ts";
 import type { ReplicationEffects } from "./effects.ts";
+import { inFlightBytes } from "./in-flight.ts";
 import type { Message, ReplicationMessage } from "./messages.ts";
 import { answer, refused, success, timedOut, tooFewReached } from "./outcomes.ts";
 import {
@@ -79,6 +80,7 @@ export class WritePath {
     if (written.repeated) write.repeated = true;
     else this.#store(fx, write);
     this.#writes.add(write);
+    if (write.replyTo !== null) this.#retain(write);
     this.#broadcast(fx, write);
     for (const owner of failed) this.#hint(fx, write, owner);
     this.#acknowledgedBy(fx, write, node);
@@ -143,7 +145,9 @@ export class WritePath {
         answer(fx, write, timedOut(write, count, needed, "w", waited));
       }
       this.#hintSilentOwners(fx, write);
+      this.#options.memory.release(write);
       if (!this.#options.config.hints || this.#isOver(write)) continue;
+      this.#retain(write);
       write.deadline = fx.now + this.#options.config.requestTimeout;
       this.#writes.add(write);
     }
@@ -241,7 +245,14 @@ export class WritePath {
       else if (isQuorumImpossible(write)) answer(fx, write, tooFewReached(write));
       else return;
     }
-    if (this.#isOver(write)) this.#writes.delete(write);
+    if (!this.#isOver(write)) return this.#retain(write);
+    this.#writes.delete(write);
+    this.#options.memory.release(write);
+  }
+
+  /** No client of this node waits for the write, so the host does not count it. */
+  #retain(write: Pending): void {
+    if (write.retainedBytes === 0) this.#options.memory.retain(write, inFlightBytes(write.request.value));
   }
 
   #succeed(fx: ReplicationEffects, write: Pending): void {

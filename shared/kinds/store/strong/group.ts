@@ -56,7 +56,7 @@ export class Group {
   readonly #leaderRequests: LeaderRequests;
   readonly #purposes = new HeartbeatPurposes();
   /** How much of the log stays for a follower that catches up. Beyond a snapshot's size, a new one is cheaper. */
-  #catchUpSizeMax = keptSizeMax;
+  #catchUpSizeMax: number;
   /** The configuration that the trace knows. */
   #tracedConfiguration: Configuration | null = null;
 
@@ -67,6 +67,7 @@ export class Group {
     this.number = number;
     this.#options = options;
     this.#disk = disk;
+    this.#catchUpSizeMax = this.#keptSizeMax(1 / 4);
     this.machine = new Machine(modules, rows, disk.applied.age);
     if (disk.isUnpacking) this.#unpack();
     const raft = new Raft(
@@ -94,6 +95,12 @@ export class Group {
   get deadline(): TimeMs {
     if (this.violation !== null) return Infinity;
     return Math.min(this.raft.deadline, this.requests.deadline, this.#disk.deadline);
+  }
+
+  /** The entries that cannot be compacted yet, because they are not committed or their changes are not saved. */
+  get unappliedSize(): number {
+    const { log } = this.raft;
+    return log.bytesBetween(Math.max(log.base.index, this.#disk.applied.index), log.lastIndex);
   }
 
   /** Sets the timers for links with this round trip. */
@@ -266,7 +273,7 @@ export class Group {
     const size = rare.buggify("one row in a chunk") ? 0 : chunkSize;
     const chunks = this.machine.snapshot(size);
     const isDropped = rare.buggify("no log kept for a follower");
-    this.#catchUpSizeMax = isDropped ? 0 : Math.max(keptSizeMax, chunks.length * size);
+    this.#catchUpSizeMax = isDropped ? 0 : Math.max(this.#keptSizeMax(1 / 4), chunks.length * size);
     return chunks;
   }
 
@@ -292,15 +299,19 @@ export class Group {
   /** Drops old entries in portions, and only those whose changes are saved. */
   #compact(): void {
     const { log } = this.raft;
-    const { keptEntries, splits } = this.#options.settings;
+    const { keptEntries } = this.#options.settings;
     const before = log.base;
     const count = this.#disk.applied.index - before.index;
     if (count <= 0) return;
-    // The logs hold deleted values too, so together they may take only an eighth of the node's memory for data.
-    const room = (this.#options.fx.dataBytesMax ?? Infinity) / 8 / (splits.length + 1);
-    const isHeavy = log.bytesBetween(before.index, before.index + count) > Math.min(keptSizeMax, room);
+    const isHeavy = log.bytesBetween(before.index, before.index + count) > this.#keptSizeMax(1 / 8);
     if (!isHeavy && count < 1.25 * keptEntries) return;
     this.#dropUpTo(before.index + (isHeavy ? Math.ceil(count / 2) : count - keptEntries));
+  }
+
+  /** The logs hold deleted values too, so together they may take only a share of the node's memory for data. */
+  #keptSizeMax(share: number): number {
+    const { fx, settings } = this.#options;
+    return Math.min(keptSizeMax, (share * (fx.dataBytesMax ?? Infinity)) / (settings.splits.length + 1));
   }
 
   #dropUpTo(index: number): void {

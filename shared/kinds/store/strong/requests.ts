@@ -12,6 +12,7 @@ import { isQuorum } from "../raft/quorum.ts";
 import type { Raft } from "../raft/raft.ts";
 import type { MemberId, ReadConfirmed } from "../raft/types.ts";
 import type { RequestId, TimeMs } from "../../../ids.ts";
+import { stringBytes } from "../replication/in-flight.ts";
 import type { DecidedValues } from "../trace/raft-decided.ts";
 import { nodeOfMember } from "./charter.ts";
 import type { LeaderRequests } from "./leader-requests.ts";
@@ -53,6 +54,8 @@ interface Waiting<Asked extends Write | Read | AdminCommand = Write | Read | Adm
   index: number;
   /** For a write: whether a leader got it in a term that has ended without it. */
   isPassedOver?: true;
+  /** Its part of `Requests.loggedBytes`. */
+  loggedBytes: number;
 }
 
 type FailureCause = DecidedValues["request-failed"]["cause"];
@@ -60,6 +63,8 @@ type FailureCause = DecidedValues["request-failed"]["cause"];
 export class Requests {
   /** When `tick` is due. */
   deadline: TimeMs = Infinity;
+  /** The size of the values that waiting puts share with this member's log, which it has appended as the leader. */
+  loggedBytes = 0;
   readonly #options: RequestsOptions;
   /** Each map is in the order of the tickets' numbers. */
   readonly #writes = new Map<RequestId, Waiting<Write>>();
@@ -84,7 +89,7 @@ export class Requests {
       : isAdminCommand(operation)
         ? this.#adminCommands
         : this.#writes;
-    list.set(ticket.id, { ticket, term: null, retryAt: 0, index: Infinity });
+    list.set(ticket.id, { ticket, term: null, retryAt: 0, index: Infinity, loggedBytes: 0 });
     this.wake();
   }
 
@@ -132,6 +137,7 @@ export class Requests {
       const waiting = list.get(id);
       if (waiting === undefined) continue;
       list.delete(id);
+      this.#noteLogged(waiting, 0);
       waiting.ticket.done(outcome);
       const known = !outcome.ok && outcome.error.code === "compare_failed" ? "compare" : cause;
       if (known !== undefined) this.#noteFailure(waiting.ticket, known);
@@ -147,6 +153,7 @@ export class Requests {
         if ((write.term ?? term) >= term) continue;
         write.term = null;
         write.isPassedOver = true;
+        this.#noteLogged(write, 0);
       }
       this.wake();
     }
@@ -178,6 +185,11 @@ export class Requests {
     const tickets = this.#all.flatMap((list) => Array.from(list.values(), ({ ticket }) => ticket));
     for (const list of this.#all) list.clear();
     return tickets;
+  }
+
+  #noteLogged(waiting: Waiting, bytes: number): void {
+    this.loggedBytes += bytes - waiting.loggedBytes;
+    waiting.loggedBytes = bytes;
   }
 
   #answerReads(grounds?: Parameters<ReadConfirmed>[1]): void {
@@ -229,6 +241,11 @@ export class Requests {
     if (leader === raft.self) {
       const taken = leaderRequests.propose(due.map(proposalOf));
       for (const write of due.slice(taken)) write.term = null;
+      for (const write of due.slice(0, taken)) {
+        const { id, operation } = write.ticket;
+        if (operation.kind === "put" && this.#writes.has(id))
+          this.#noteLogged(write, stringBytes(operation.value));
+      }
       if (taken === due.length) noteRepeat();
       return;
     }

@@ -3,12 +3,14 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   encodeFrame,
-  encodeShortFrame,
+  shortFrame,
   FrameDecoder,
   FrameError,
   frameBytesMax,
 } from "../../../../main/worker/peers/frames.ts";
 import { noise } from "../../../noise.ts";
+
+const encodeShortFrame = (value: unknown): Buffer => shortFrame(encodeFrame(value));
 
 describe("frames", () => {
   it("come out whole and in order, however the stream is cut", () => {

@@ -5,6 +5,7 @@
 import type { Socket } from "node:net";
 import type { Responder } from "../../../../worker/http/http.ts";
 import { unreadAnswers } from "../../../../worker/http/unread-answers.ts";
+import { inFlight } from "../../../../worker/limits/in-flight.ts";
 import { type PlainRequest, PlainRequests } from "./plain-request.ts";
 
 const { STATUS_CODES } = process.getBuiltinModule("node:http");
@@ -46,6 +47,7 @@ export class Connection implements Responder {
     this.#idle = setTimeout(this.#timedOut, owner.idleMs + idleGraceMs).unref();
     socket.on("data", this.#received).on("end", this.#ended).on("error", this.#failed);
     socket.once("close", () => {
+      this.#takeBegun();
       clearTimeout(this.#idle);
       clearTimeout(this.#arrival);
     });
@@ -78,14 +80,15 @@ export class Connection implements Responder {
   readonly #received = (chunk: Buffer): void => {
     if (this.destroyed) return;
     if (this.#isBusy) return this.#putBack(chunk);
-    const bytes = this.#begun === null ? chunk : Buffer.concat([this.#begun, chunk]);
-    this.#begun = null;
+    const bytes = this.#begun === null ? chunk : Buffer.concat([this.#takeBegun()!, chunk]);
     const request = this.#requests.read(bytes);
     if (request === null) return this.#handOver(bytes);
     const { bodyAt, end } = request;
     if (end > bytes.length) {
       if (this.#arrival === undefined && !this.#owner.admits(this.#socket, request))
         return this.#handOver(bytes);
+      // Node's server meets the same lack of room, and refuses the request.
+      if (!inFlight.arriving(0, bytes.length)) return this.#handOver(bytes);
       this.#begun = bytes;
       this.#arrival ??= setTimeout(this.#tooLate, this.#owner.arrivalMs).unref();
       return;
@@ -118,6 +121,13 @@ export class Connection implements Responder {
 
   readonly #failed = (): void => void this.#socket.destroy();
 
+  #takeBegun(): Buffer | null {
+    const begun = this.#begun;
+    inFlight.arriving(begun?.length ?? 0, 0);
+    this.#begun = null;
+    return begun;
+  }
+
   /** The socket keeps the bytes, and stops reading when it has many. It reports its end only after them. */
   #putBack(bytes: Buffer): void {
     this.#socket.pause().unshift(bytes);
@@ -125,6 +135,7 @@ export class Connection implements Responder {
 
   #handOver(bytes: Buffer): void {
     clearTimeout(this.#idle);
+    clearTimeout(this.#arrival);
     this.#putBack(bytes);
     this.#socket.off("data", this.#received).off("end", this.#ended).off("error", this.#failed);
     this.#owner.handOver(this.#socket);

@@ -14,7 +14,7 @@ function filledBy(op: "put" | "delete", absent?: string): DataLimit {
   for (let key = 0; key < 10; key++)
     cluster.ask("node-1", { op, key: asKey(`k${key}`), value: "x".repeat(5_000) });
   const replica = cluster.replica("node-1");
-  const limit = new DataLimit(10_000, replica, () => {});
+  const limit = new DataLimit(10_000, replica, { mutation: () => undefined }, () => {});
   limit.add(
     [...replica.keys].map(([key, row]) => ({ module: "kv", table: "keys", key, row: row as unknown as Row })),
   );

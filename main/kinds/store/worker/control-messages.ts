@@ -1,0 +1,31 @@
+/** The messages that still go to a peer that is far behind in reading: they are short, and failures are judged by them. */
+import type { MessageBody } from "../../../../shared/kinds/store/replica/types.ts";
+
+export const controlKinds: ReadonlySet<string> = new Set<MessageBody["kind"]>([
+  "PING",
+  "PING_REQ",
+  "ACK",
+  "NACK",
+  "GOSSIP",
+  "REPLICATE_ACK",
+  "STALE",
+  "HINTS_ACK",
+  "HANDOVER_ACK",
+  "HANDOVER_DONE_ACK",
+  "TOPOLOGY_ACK",
+  "HEARTBEAT",
+  "HEARTBEAT_ACK",
+  "APPEND_ACK",
+  "APPEND_REJECT",
+  "SNAPSHOT_ACK",
+  "COMMIT",
+  "READ_INDEX",
+  "READ_INDEX_REPLY",
+  "PRE_VOTE",
+  "PRE_VOTE_REPLY",
+  "VOTE",
+  "VOTE_REPLY",
+  "TIMEOUT_NOW",
+  "STALE_TERM",
+  "NOT_LEADER",
+]);
