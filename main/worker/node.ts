@@ -16,6 +16,7 @@ import { Host } from "./host.ts";
 import { Drain } from "./http/drain.ts";
 import { Guard } from "./access/guard.ts";
 import { LiveFeed } from "./http/live-feed.ts";
+import { pipelineCount } from "./http/pipeline.ts";
 import { Replaying } from "./http/replaying.ts";
 import { listen, serve } from "./http/server.ts";
 import { storageRoutes } from "./http/storage-routes.ts";
@@ -165,7 +166,7 @@ function assemble(start: Start): StartedNode {
     wallCorrection,
     failed: callbacks.failed,
   });
-  inFlight.connections = connections;
+  inFlight.connections = { all: () => connections.count, served: pipelineCount };
   const drain = new Drain(server);
   const parts: NodeParts = {
     drain,

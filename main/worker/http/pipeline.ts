@@ -31,6 +31,9 @@ export class PipelinedResponse<
 const pipelines = new WeakMap<Socket, Pipeline>();
 const openSockets = new Set<Socket>();
 
+/** The number of connections that Node's server has read a request from. */
+export const pipelineCount = (): number => openSockets.size;
+
 /** The connections with a request whose answer has not left yet. */
 export const answeringSockets = (): Socket[] =>
   [...openSockets].filter((socket) => pipelineOf(socket).isAnswering);

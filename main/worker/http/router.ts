@@ -64,7 +64,10 @@ export async function handle(
     const target = targetOf(request, api.routes);
     const isForProbe = isProbe(request, target.path);
     if (!isForProbe) {
-      guard.check(request, rightOf(api, request, target.path));
+      const right = rightOf(api, request, target.path);
+      guard.check(request, right);
+      const isClientLoad = right === "write" || target.path.startsWith(dataPath);
+      if (isClientLoad && inFlight.isCrowded) throw inFlight.refuse(["Connection", "close"]);
       uploads.open(request, response);
     }
     // An orchestrator would kill a node that a lab has paused, if it did not answer that it is alive.

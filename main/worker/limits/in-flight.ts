@@ -11,7 +11,7 @@
  */
 import type { IncomingMessage } from "node:http";
 import { HttpError } from "../http/http.ts";
-import { heapBytesMax, mebibyte, programBytes, sizeText } from "./heap.ts";
+import { heapBytesMax, mebibyte, programBytes } from "./heap.ts";
 import { smallBytesMax } from "./uploads.ts";
 
 /** What a node holds besides its open requests, in bytes of the heap. */
@@ -27,7 +27,8 @@ export interface Holdings {
 
 /** The rest is for the messages of peers (../peers/intake), snapshots and the garbage collector. */
 const heapShare = 0.7;
-const connectionBytes = 3_072;
+/** A socket, and what Node's HTTP server adds to it. */
+const connectionBytes = { socket: 3_500, server: 7_000 };
 /** So much of any body may arrive: an operator's command must get through. */
 const uncountedBytesMax = 4_096;
 /** A parsed body is counted as twice its text, which allows for two bytes a character, plus this. */
@@ -38,7 +39,8 @@ const shareFor = (length: number): number => (length > smallBytesMax ? 7 / 8 : l
 
 export class InFlight {
   holdings: Holdings = { dataBytes: 0, unsavedBytes: 0, replicatingBytes: 0, sharedBytes: 0 };
-  connections: { readonly count: number } = { count: 0 };
+  /** All connections, and those of them that Node's HTTP server serves. */
+  connections = { all: (): number => 0, served: (): number => 0 };
   refused = 0;
   readonly #roomBytes: number;
   /** A full node still serves reads and deletes, and tells writers that it is full. */
@@ -57,8 +59,13 @@ export class InFlight {
   }
 
   get bytesMax(): number {
-    const taken = this.holdings.dataBytes + connectionBytes * this.connections.count;
-    return Math.max(this.#bytesMin, this.#roomBytes - taken);
+    return Math.max(this.#bytesMin, this.#roomBytes - this.holdings.dataBytes - this.#connectionBytes);
+  }
+
+  /** True when the connections themselves endanger the heap, so that some must be closed. */
+  get isCrowded(): boolean {
+    const excess = this.#connectionBytes - this.#bytesMin;
+    return excess > 0 && this.holdings.dataBytes + this.#heapBytes + excess > this.#roomBytes;
   }
 
   /** True when no work should be taken from other nodes either. The node's own clients are refused before that. */
@@ -107,10 +114,17 @@ export class InFlight {
     this.#bodies.set(request, bytes);
   }
 
-  refuse(): HttpError {
+  refuse(headers: readonly string[] = []): HttpError {
     this.refused += 1;
-    const message = `The node is overloaded: the requests in flight fill the ${sizeText(this.bytesMax)} of memory that it has for them. Try again in a moment, or send fewer requests at once.`;
-    return new HttpError("busy", message, ["Retry-After", "1"]);
+    const message =
+      "The node is overloaded: connections and requests in flight fill its memory. Try again in a moment, or send fewer requests at once.";
+    return new HttpError("busy", message, ["Retry-After", "1", ...headers]);
+  }
+
+  get #connectionBytes(): number {
+    return (
+      connectionBytes.socket * this.connections.all() + connectionBytes.server * this.connections.served()
+    );
   }
 
   get #heapBytes(): number {

@@ -10,6 +10,7 @@
  */
 import { isDeleted, type KeyState } from "../../../../shared/clock/dotted.ts";
 import type { Replica } from "../../../../shared/kinds/store/replica/replica.ts";
+import { pagedBytes } from "../../../../shared/kinds/store/replication/in-flight.ts";
 import type { MemoryLevel, MemoryReport } from "../../../../shared/kinds/store/replication/memory.ts";
 import type { Mutation } from "../../../../shared/node/tables/types.ts";
 import type { Tables } from "../../../../shared/node/tables/tables.ts";
@@ -56,8 +57,8 @@ const calmShare = 0.05;
 export const dataBytesMax = (heapBytes: number): number =>
   Math.floor(Math.max(heapBytes - programBytes, heapBytes / 4) / 2);
 
-/** Bytes of rows by part. `raftLog` is included in `live`. */
-const noRows = () => ({ live: 0, tombstones: 0, hints: 0, metadata: 0, raftLog: 0 });
+/** Bytes of rows by part. `raftLog` is included in `live`. `paged` is their sum with the waste in their pages. */
+const noRows = () => ({ live: 0, tombstones: 0, hints: 0, metadata: 0, raftLog: 0, paged: 0 });
 
 export class DataLimit implements Holdings {
   readonly unsaved: UnsavedRows;
@@ -89,7 +90,7 @@ export class DataLimit implements Holdings {
   }
 
   get dataBytes(): number {
-    return this.bytes - this.unsaved.bytes - this.#raftBacklog(this.#rows.raftLog);
+    return this.#rows.paged - this.unsaved.bytes - this.#raftBacklog(this.#rows.raftLog);
   }
 
   get unsavedBytes(): number {
@@ -131,9 +132,12 @@ export class DataLimit implements Holdings {
 
   /** The rows of a step. Raft entries are left out of the unsaved bytes, because they are in flight for longer. */
   addUnsaved(rows: readonly Mutation[]): void {
-    const before = this.bytes - this.#rows.raftLog;
-    this.add(rows);
-    this.unsaved.add(rows, this.bytes - this.#rows.raftLog - before);
+    let bytes = 0;
+    for (const row of rows) {
+      const paged = count(this.#rows, row, 1);
+      if (!isRaftEntry(row)) bytes += paged;
+    }
+    this.unsaved.add(rows, bytes);
   }
 
   /** The row was replaced or deleted. */
@@ -154,7 +158,7 @@ export class DataLimit implements Holdings {
   }
 
   /** The rows without the backlog. */
-  #data(): Rows {
+  #data(): Parts {
     this.unsaved.findReplaced();
     const [rows, replaced] = [this.#rows, this.#replaced];
     const backlog = this.#raftBacklog(rows.raftLog - replaced.raftLog);
@@ -163,7 +167,6 @@ export class DataLimit implements Holdings {
       tombstones: rows.tombstones - replaced.tombstones,
       hints: rows.hints - replaced.hints,
       metadata: rows.metadata - replaced.metadata,
-      raftLog: rows.raftLog - replaced.raftLog - backlog,
     };
   }
 
@@ -186,15 +189,22 @@ export class DataLimit implements Holdings {
 }
 
 type Rows = ReturnType<typeof noRows>;
+type Parts = Omit<Rows, "raftLog" | "paged">;
 
-const total = ({ live, tombstones, hints, metadata }: Rows): number => live + tombstones + hints + metadata;
+const total = ({ live, tombstones, hints, metadata }: Parts): number => live + tombstones + hints + metadata;
 
-function count(rows: Rows, row: Mutation, sign: 1 | -1): void {
-  const bytes = sign * rowBytes(row);
-  if (bytes === 0 || isExempt(row)) return;
-  rows[partOf(row)] += bytes;
-  if (row.module === "raft" && row.table === "log") rows.raftLog += bytes;
+/** Returns the row's size with the waste in its page. */
+function count(rows: Rows, row: Mutation, sign: 1 | -1): number {
+  const bytes = rowBytes(row);
+  if (bytes === 0 || isExempt(row)) return 0;
+  const paged = pagedBytes(bytes);
+  rows[partOf(row)] += sign * bytes;
+  rows.paged += sign * paged;
+  if (isRaftEntry(row)) rows.raftLog += sign * bytes;
+  return paged;
 }
+
+const isRaftEntry = ({ module, table }: Mutation): boolean => module === "raft" && table === "log";
 
 /** These two rows are small. They do not count, so that data that fits an earlier release still fits. */
 const isExempt = ({ module, key }: Mutation): boolean =>

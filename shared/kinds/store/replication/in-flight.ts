@@ -12,12 +12,13 @@ const shortLengthMax = 4_096;
 const wide = /[\u0100-\uffff]/;
 export const stringBytes = (text: string): number => (wide.test(text) ? 2 : 1) * text.length;
 
-/** Includes the rest of a page in which no further value of this size fits. */
-function valueBytes(value: string): number {
-  const bytes = stringBytes(value);
+/** Adds a value's share of the rest of its page, in which no further value of this size fits. */
+export function pagedBytes(bytes: number): number {
   if (bytes <= shortLengthMax || bytes > 128 * 1024) return bytes;
   return Math.ceil(pageBytes / Math.max(2, Math.floor(pageBytes / bytes)));
 }
+
+export const valueBytes = (value: string): number => pagedBytes(stringBytes(value));
 
 export const inFlightBytes = (value = ""): number => operationBytes + valueBytes(value);
 
@@ -39,4 +40,5 @@ export function deduplicated(state: KeyState, stored: KeyState): { state: KeySta
   return { state: { ...state, versions }, bytes };
 }
 
-const isLong = (value: string | null): value is string => value !== null && value.length > shortLengthMax;
+export const isLong = (value: string | null): value is string =>
+  value !== null && value.length > shortLengthMax;

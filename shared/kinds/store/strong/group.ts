@@ -157,7 +157,10 @@ export class Group {
         break;
       default: {
         const { isBehind } = this.raft;
-        this.raft.receive(from, message);
+        if (message.kind === "APPEND" && !this.requests.isIdle) {
+          const entries = message.entries.map((entry) => this.requests.deduplicated(entry));
+          this.raft.receive(from, { ...message, entries });
+        } else this.raft.receive(from, message);
         if (isBehind && !this.raft.isBehind) this.requests.wake();
       }
     }

@@ -10,9 +10,9 @@
  */
 import { isQuorum } from "../raft/quorum.ts";
 import type { Raft } from "../raft/raft.ts";
-import type { MemberId, ReadConfirmed } from "../raft/types.ts";
+import type { Entry, MemberId, ReadConfirmed } from "../raft/types.ts";
 import type { RequestId, TimeMs } from "../../../ids.ts";
-import { stringBytes } from "../replication/in-flight.ts";
+import { isLong, valueBytes } from "../replication/in-flight.ts";
 import type { DecidedValues } from "../trace/raft-decided.ts";
 import { nodeOfMember } from "./charter.ts";
 import type { LeaderRequests } from "./leader-requests.ts";
@@ -63,7 +63,7 @@ type FailureCause = DecidedValues["request-failed"]["cause"];
 export class Requests {
   /** When `tick` is due. */
   deadline: TimeMs = Infinity;
-  /** The size of the values that waiting puts share with this member's log, which it has appended as the leader. */
+  /** The size of the values that waiting puts share with this member's log. */
   loggedBytes = 0;
   readonly #options: RequestsOptions;
   /** Each map is in the order of the tickets' numbers. */
@@ -178,6 +178,17 @@ export class Requests {
     this.#answerReads(grounds);
   }
 
+  /** The leader sends a forwarded put back as an entry. Returns an equal entry without a second copy of a long value. */
+  deduplicated(entry: Entry<Command>): Entry<Command> {
+    const { command } = entry;
+    if (command?.write.kind !== "put" || !isLong(command.write.value)) return entry;
+    const waiting = this.#writes.get(command.request);
+    const own = waiting?.ticket.operation;
+    if (own?.kind !== "put" || own.value !== command.write.value) return entry;
+    this.#noteLogged(waiting!, valueBytes(own.value));
+    return { ...entry, command: { ...command, write: { ...command.write, value: own.value } } };
+  }
+
   /** The member ends. Returns the requests that may be made again; the others are answered. */
   takeAll(): Ticket[] {
     for (const [id, { term }] of this.#writes)
@@ -244,7 +255,7 @@ export class Requests {
       for (const write of due.slice(0, taken)) {
         const { id, operation } = write.ticket;
         if (operation.kind === "put" && this.#writes.has(id))
-          this.#noteLogged(write, stringBytes(operation.value));
+          this.#noteLogged(write, valueBytes(operation.value));
       }
       if (taken === due.length) noteRepeat();
       return;

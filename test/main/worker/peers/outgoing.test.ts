@@ -1,13 +1,16 @@
 /** One connection to a peer, with a listener beside it instead of a whole node. */
+import { randomBytes } from "node:crypto";
 import dns from "node:dns";
 import { once } from "node:events";
 import { createServer, type Server, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { deltas } from "../../../../main/kinds/store/worker/message-deltas.ts";
+import { controlKinds } from "../../../../main/kinds/store/worker/control-messages.ts";
 import { markedState } from "../../../shared/clock/marks.ts";
 import { frameBytesMax } from "../../../../main/worker/peers/frames.ts";
 import { acceptPeer } from "../../../../main/worker/peers/incoming.ts";
+import { Intake } from "../../../../main/worker/peers/intake.ts";
 import { Outgoing } from "../../../../main/worker/peers/outgoing.ts";
 import { asMessageId, asNodeId } from "../../../../shared/ids.ts";
 import { eventually } from "../cluster.ts";
@@ -20,7 +23,9 @@ const identity = (node: string) => ({
   cluster: "lightcone",
   instance: node,
   deltas,
+  controlKinds,
 });
+const intakeBytes = 3_000_000;
 
 let server: Server;
 let sockets: Socket[];
@@ -31,10 +36,15 @@ let connection: Outgoing;
 let lost: string[];
 let unreachable: string[][];
 let missed: (string | null)[];
+let intake: Intake;
+let turnsEnded: number;
 
 beforeEach(async () => {
   [sockets, received, lost, unreachable, missed] = [[], [], [], [], []];
+  turnsEnded = 0;
+  intake = new Intake(intakeBytes, () => void turnsEnded++);
   const owner = {
+    inlet: intake.open(),
     identity: identity("two"),
     secret,
     received: (envelope: Envelope) => {
@@ -198,4 +208,61 @@ it("every message to a peer that hangs up either arrives, or is reported as neve
   await eventually("the end of the connection", () => sockets[0]!.destroyed);
   await new Promise(setImmediate);
   expect([...received.slice(1), ...unreachable.flat()]).toEqual(ids);
+});
+
+it("a peer is read only as far as each turn has room, and loses nothing", async () => {
+  const ids = Array.from({ length: 9 }, (_, index) => String(index));
+  // These compress so well that one read brings them all.
+  for (const id of ids) connection.send(message(id, "x".repeat(intakeBytes / 3)));
+  for (let turn = 1; turn <= 2; turn++) {
+    await eventually("the intake to be full", () => turnsEnded === turn);
+    expect(received).toEqual(ids.slice(0, 3 * turn));
+    intake.turnBegan();
+  }
+  await eventually("all messages", () => received.length === ids.length);
+  expect([received, lost, unreachable]).toEqual([ids, [], []]);
+});
+
+it("a peer that waits for room is told that its connection works, and its last messages arrive after it hangs up", async () => {
+  connection.send(message("large", "x".repeat(intakeBytes)));
+  connection.send(message("last", "x"));
+  await eventually("the intake to be full", () => turnsEnded === 1);
+  const { bytesWritten } = sockets[0]!;
+  await eventually("two confirmations", () => sockets[0]!.bytesWritten >= bytesWritten + 2);
+  connection.close();
+  intake.turnBegan();
+  await eventually("the last message", () => received.includes("last"));
+});
+
+it("a busy peer does not delay the short messages of another", () => {
+  const [busy, quiet] = [intake.open(), intake.open()];
+  busy.took(intakeBytes);
+  quiet.took(2_000);
+  expect([busy.hasRoom, quiet.hasRoom]).toEqual([false, true]);
+});
+
+it("control messages still go to a peer that is too far behind for others", async () => {
+  connection.send(message("first", "x"));
+  await eventually("the first message", () => received.includes("first"));
+  const text = randomBytes(3_000_000).toString("base64");
+  for (let count = 0; lost.length === 0; count++) {
+    connection.send(message(`data ${count}`, text));
+    connection.flush();
+  }
+  const { to, envelope } = message("vote", "");
+  connection.send({ to, envelope: { ...envelope, body: { kind: "VOTE" } } });
+  connection.flush();
+  await eventually("the vote", () => {
+    intake.turnBegan();
+    return received.includes("vote");
+  });
+  expect(lost).toHaveLength(1);
+});
+
+it("a connection keeps few unsent messages on the heap, however well they compress", async () => {
+  connection.send(message("first", "x"));
+  await eventually("the first message", () => received.includes("first"));
+  for (let count = 0; count < 20; count++) connection.send(message(String(count), "x".repeat(2 ** 20)));
+  connection.drop();
+  expect(lost).toEqual(["0", "1"]);
 });
