@@ -28,7 +28,7 @@ export interface Holdings {
 /** The rest is for the messages of peers (../peers/intake), snapshots and the garbage collector. */
 const heapShare = 0.7;
 /** A socket, and what Node's HTTP server adds to it. */
-const connectionBytes = { socket: 3_500, server: 7_000 };
+const connectionBytes = { socket: 3_500, server: 8_500 };
 /** So much of any body may arrive: an operator's command must get through. */
 const uncountedBytesMax = 4_096;
 /** A parsed body is counted as twice its text, which allows for two bytes a character, plus this. */

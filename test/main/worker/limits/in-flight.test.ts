@@ -63,7 +63,7 @@ it("a node's own clients are refused before other nodes are", () => {
 it("real nodes count small bodies while they arrive and until they are replicated", async () => {
   const cluster = new TestCluster();
   onTestFinished(() => cluster.end());
-  const flags = [patient, "--n=2", "--r=2", "--w=1", "--request-timeout=10m"];
+  const flags = [patient, "--n=2", "--r=2", "--w=1", "--request-timeout=10m", "--sync=off"];
   const nodes = await cluster.startMany(2, { ...withHeap(64, flags), control: true });
   const node = nodes[0]!;
   await eventually("both owners", async () => (await node.put("k", "x", undefined, "?w=2")).status === 200);

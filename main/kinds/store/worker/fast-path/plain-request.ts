@@ -24,6 +24,7 @@ export interface PlainRequest {
 const headBytesMax = 8 * 1024;
 /** Beside a longer body, the time for the head does not matter. */
 const bodyBytesMax = 64 * 1024;
+const keptBodyBytesMax = 512;
 
 const requestLine = new RegExp(`^(PUT|GET|DELETE) (${dataPath}[!-~]+) HTTP/1\\.1\\r\\n`);
 const headerLine = /^([A-Za-z][A-Za-z0-9-]*): ?([!-~](?:[ -~]*[!-~])?)$/;
@@ -40,9 +41,11 @@ export class PlainRequests {
 
   /** Returns the request at the beginning of the bytes; null when it is not plain, or when its head is not complete. */
   read(bytes: Buffer): PlainRequest | null {
-    const text = bytes.toString("latin1", 0, headBytesMax);
-    const line = requestLine.exec(text);
+    let text = bytes.toString("latin1", 0, headBytesMax);
     const headEnd = text.indexOf("\r\n\r\n");
+    // The connection keeps a part of the text, and with it the whole.
+    if (text.length > headEnd + keptBodyBytesMax) text = bytes.toString("latin1", 0, headEnd + 4);
+    const line = requestLine.exec(text);
     if (line === null || headEnd === -1) return null;
     const from = line[0].length;
     const lines = text.slice(from, headEnd);
