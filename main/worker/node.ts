@@ -166,6 +166,7 @@ function assemble(start: Start): StartedNode {
     wallCorrection,
     failed: callbacks.failed,
   });
+  inFlight.intake = peers.intake;
   inFlight.connections = { all: () => connections.count, served: pipelineCount };
   const drain = new Drain(server);
   const parts: NodeParts = {

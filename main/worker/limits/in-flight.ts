@@ -41,6 +41,8 @@ export class InFlight {
   holdings: Holdings = { dataBytes: 0, unsavedBytes: 0, replicatingBytes: 0, sharedBytes: 0 };
   /** All connections, and those of them that Node's HTTP server serves. */
   connections = { all: (): number => 0, served: (): number => 0 };
+  /** The messages of peers, beyond their own share of the heap. */
+  intake: { readonly borrowedBytes: number } = { borrowedBytes: 0 };
   refused = 0;
   readonly #roomBytes: number;
   /** A full node still serves reads and deletes, and tells writers that it is full. */
@@ -129,7 +131,8 @@ export class InFlight {
 
   get #heapBytes(): number {
     const { unsavedBytes, replicatingBytes, sharedBytes } = this.holdings;
-    return Math.max(this.#openBytes - sharedBytes, unsavedBytes) + replicatingBytes;
+    const takenBytes = this.#openBytes - sharedBytes + this.intake.borrowedBytes;
+    return Math.max(takenBytes, unsavedBytes) + replicatingBytes;
   }
 }
 

@@ -24,6 +24,7 @@ import type {
   OutgoingMessage,
 } from "../../../shared/node/types.ts";
 import { heapBytesMax } from "../limits/heap.ts";
+import { inFlight } from "../limits/in-flight.ts";
 import { Channel } from "./channel.ts";
 import { describeSkew } from "./clock-skew.ts";
 import { HandshakeError, type Identity, type Introduction, refusalKindOf } from "./handshake.ts";
@@ -82,6 +83,11 @@ export class Peers {
     messagesSent: new Map<string, number>(),
     messagesReceived: new Map<string, number>(),
   };
+  readonly intake = new Intake(
+    heapBytesMax() / 32,
+    () => inFlight.bytesMax - inFlight.bytes,
+    () => this.#owner.endTurn(),
+  );
   readonly #owner: PeersOwner;
   readonly #connections = new Map<string, Outgoing>();
   /** By address. */
@@ -95,7 +101,6 @@ export class Peers {
   /** Addresses that turned out to be this node's own; a seed may be one. So may a name that is out of date. */
   readonly #own = new Set<string>();
   readonly #repeats = new Repeats();
-  readonly #intake = new Intake(heapBytesMax() / 32, () => this.#owner.endTurn());
   #diverted: ((message: OutgoingMessage) => void) | null = null;
   #hasHungUp = false;
   #closed = false;
@@ -152,7 +157,7 @@ export class Peers {
   }
 
   turnBegan(): void {
-    this.#intake.turnBegan();
+    this.intake.turnBegan();
   }
 
   /** Takes over a connection that asked the HTTP server for an upgrade to a peer connection. */
@@ -164,7 +169,7 @@ export class Peers {
       identity: this.#owner.identity,
       secret: this.#owner.secret,
       tls: this.#owner.tls,
-      inlet: this.#intake.open(),
+      inlet: this.intake.open(),
       received: (envelope) => {
         const channel = this.#channelsByNode.get(envelope.from);
         if (channel === undefined) this.#received(envelope);

@@ -42,7 +42,11 @@ let turnsEnded: number;
 beforeEach(async () => {
   [sockets, received, lost, unreachable, missed] = [[], [], [], [], []];
   turnsEnded = 0;
-  intake = new Intake(intakeBytes, () => void turnsEnded++);
+  intake = new Intake(
+    intakeBytes,
+    () => 0,
+    () => void turnsEnded++,
+  );
   const owner = {
     inlet: intake.open(),
     identity: identity("two"),
@@ -232,6 +236,20 @@ it("a peer that waits for room is told that its connection works, and its last m
   connection.close();
   intake.turnBegan();
   await eventually("the last message", () => received.includes("last"));
+});
+
+it("a turn takes more from peers while the node has memory to spare", () => {
+  const roomy: Intake = new Intake(
+    1e6,
+    () => 31e6 - roomy.borrowedBytes,
+    () => undefined,
+  );
+  const inlet = roomy.open();
+  while (inlet.hasRoom) inlet.took(1e6);
+  expect(roomy.borrowedBytes).toBe(10e6);
+  roomy.turnBegan();
+  roomy.turnBegan();
+  expect(roomy.borrowedBytes).toBe(0);
 });
 
 it("a busy peer does not delay the short messages of another", () => {

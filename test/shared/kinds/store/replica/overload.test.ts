@@ -31,7 +31,7 @@ it.each([undefined, "token"])("a forwarded write counts at its coordinator, with
   cluster.lose(token === undefined ? "REPLICATE" : "READ", owners[1]);
   const id = cluster.request(
     cluster.up.find((node) => !owners.includes(node))!,
-    { ...put, token },
+    { ...put, ...(token && { token }) },
   );
   cluster.run(50);
   expect([cluster.outcomes.has(id), retained() > 50_000]).toEqual([false, true]);
