@@ -87,9 +87,11 @@ it.each([
   const load = { clients: 2_000, query: "", headers: "", timeoutMs: 30_000, ...given };
   const cluster = new TestCluster();
   onTestFinished(() => cluster.end());
-  const first = await cluster.start("a", withHeap(128, [patient]));
+  // With the default timeout, slow disks depose each leader before it has committed its backlog.
+  const flags = [patient, '--replication={"raft":{"electionTimeout":"4s"}}'];
+  const first = await cluster.start("a", withHeap(128, flags));
   const slow = slowMs > 0 ? [`--disk-fault={"kind":"slow","ms":${slowMs}}`] : [];
-  const settings = withHeap(128, [patient, `--seed-node=${first.address}`, ...slow]);
+  const settings = withHeap(128, [...flags, `--seed-node=${first.address}`, ...slow]);
   const nodes = [first, await cluster.start("b", settings), await cluster.start("c", settings)];
   await cluster.allAlive(nodes);
   const isWritten = async () => (await first.put("k0", "v", undefined, load.query)).status === 200;
