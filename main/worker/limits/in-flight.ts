@@ -26,7 +26,7 @@ export interface Holdings {
 }
 
 /** The rest is for the messages of peers (../peers/intake), snapshots and the garbage collector. */
-const heapShare = 0.7;
+const heapShare = 0.65;
 /** A socket, and what Node's HTTP server adds to it. */
 const connectionBytes = { socket: 3_500, server: 8_500 };
 /** So much of any body may arrive: an operator's command must get through. */

@@ -62,6 +62,10 @@ const noRows = () => ({ live: 0, tombstones: 0, hints: 0, metadata: 0, raftLog: 
 
 export class DataLimit implements Holdings {
   readonly unsaved: UnsavedRows;
+  /** A snapshot keeps the rows of its first moment in memory until it is written, even if they are replaced. */
+  isSnapshotting = (): boolean => false;
+  /** The rows that were replaced during the snapshot, and the most that it can hold. */
+  #pinned: { bytes: number; readonly bytesMax: number } | null = null;
   readonly #bytesMax: number;
   readonly #replica: Replica;
   readonly #notice: (line: string) => void;
@@ -98,7 +102,9 @@ export class DataLimit implements Holdings {
   }
 
   get replicatingBytes(): number {
-    return this.#replica.retainedBytes + this.#raftBacklog(this.#rows.raftLog);
+    if (this.#pinned !== null && !this.isSnapshotting()) this.#pinned = null;
+    const pinnedBytes = this.#pinned === null ? 0 : Math.min(this.#pinned.bytes, this.#pinned.bytesMax);
+    return pinnedBytes + this.#replica.retainedBytes + this.#raftBacklog(this.#rows.raftLog);
   }
 
   get sharedBytes(): number {
@@ -142,7 +148,10 @@ export class DataLimit implements Holdings {
 
   /** The row was replaced or deleted. */
   remove(row: Mutation): void {
-    count(this.#rows, row, -1);
+    if (!this.isSnapshotting()) this.#pinned = null;
+    else this.#pinned ??= { bytes: 0, bytesMax: this.#rows.paged - this.unsaved.bytes };
+    const bytes = count(this.#rows, row, -1);
+    if (this.#pinned !== null) this.#pinned.bytes += bytes;
   }
 
   /** Logs the present level if it is news. Returns what the core must be told; null when it knows. */

@@ -113,6 +113,7 @@ function stepHooks(
   dataLimit.add(store.tables.rowsBeside([]));
   store.onReplaced((row) => dataLimit.remove(row));
   store.onCommitted(() => dataLimit.unsaved.committed());
+  dataLimit.isSnapshotting = () => store.snapshotting !== null;
   inFlight.holdings = dataLimit;
   let isOverloaded = false;
   return {

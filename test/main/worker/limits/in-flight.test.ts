@@ -24,7 +24,7 @@ it("requests may take what the data leaves of the heap, and a full node still ta
     budget.holdings = { ...budget.holdings, dataBytes: dataMebibytes * mebibyte };
     return fill(budget, mebibyte, 1);
   });
-  expect(admitted).toEqual([67, 19, 8]);
+  expect(admitted).toEqual([62, 14, 8]);
 });
 
 it("large bodies are refused first, and requests without a value last", () => {

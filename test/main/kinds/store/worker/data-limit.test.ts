@@ -88,6 +88,18 @@ it("Raft entries that wait for slow followers are in flight, and no reason to de
   expect(limit.replicatingBytes).toBeGreaterThan(190_000);
 });
 
+it("replaced rows are in flight while a snapshot still holds them", () => {
+  const limit = filledBy("put");
+  const row = { module: "bank", table: "notes", key: "k", row: "x".repeat(3_000) };
+  const before = limit.replicatingBytes;
+  limit.add([row]);
+  limit.isSnapshotting = () => true;
+  limit.remove(row);
+  expect(limit.replicatingBytes).toBeGreaterThan(before + 3_000);
+  limit.isSnapshotting = () => false;
+  expect(limit.replicatingBytes).toBe(before);
+});
+
 it("the core is told only what is new", () => {
   const limit = filledBy("put");
   expect(limit.check()).toMatchObject({ level: "no-keys", advice: expect.stringMatching(/^Delete data/) });
