@@ -51,7 +51,7 @@ const remedies: Readonly<Record<Exclude<MemoryPart, "metadata">, (circumstances:
     live: ({ autoCleanup }) =>
       `Delete data, or spread eventual keys over more nodes${autoCleanup ? "" : ' and then run "lightcone cluster cleanup"'}.`,
     tombstones: ({ tombstoneLifetime }) =>
-      `Tombstones are purged after ${formatDuration(tombstoneLifetime)} if all members run, but not within a day if the key had an Idempotency-Key. Wait, or lower tombstoneLifetime on all nodes.`,
+      `Tombstones are purged after ${formatDuration(tombstoneLifetime)} if all members run, but not within a day if the key had an Idempotency-Key. Wait, or lower tombstoneLifetime on all nodes, but keep it above any message’s delay.`,
     hints: ({ hinted, hintLifetime }) =>
       `The hints are for ${listed(hinted)}, and expire after ${formatDuration(hintLifetime)}. Start each missing node, or evict it if it is gone for good.`,
     awaiting_cleanup: () => 'Run "lightcone cluster cleanup".',
