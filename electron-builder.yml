@@ -23,12 +23,12 @@ publish: null
 # The build needs no package beside it. Of the binaries of SQLite each platform takes its own (below).
 files:
   - filter:
-      - dist/{client,main,preload,renderer}/**
+      - dist/{client,main,manual,preload,renderer}/**
       - "!**/*.map"
       - "!dist/main/better-sqlite3/prebuilds/**"
       - package.json
       - LICENSE
-      # The manual of the Help menu, with its pictures.
+      # The manual as Markdown, with its pictures.
       - "{README,ARCHITECTURE,CONTRIBUTING}.md"
       - docs/**
       - assets/algorithms/{*,new/*}.ts
@@ -51,6 +51,7 @@ asarUnpack:
   - dist/main/!(electron).js
   - dist/main/*.{cjs,txt,wasm}
   - dist/main/better-sqlite3/**
+  - dist/manual/**
   - dist/renderer/**
   - assets/scenarios/**
   - assets/algorithms/**

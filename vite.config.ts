@@ -6,6 +6,7 @@ import { build, defineConfig, normalizePath, type Plugin, type Rolldown, type Us
 import manifest from "./package.json" with { type: "json" };
 import { browserTargets, failureFile, polyfills } from "./main/browsers/plugins.ts";
 import { modulesOf, ownLicence, thirdPartyLicences } from "./main/licences/plugins.ts";
+import { manual } from "./main/manual/plugin.ts";
 import { sitePlugins } from "./main/site/plugins.ts";
 
 /** Paths are absolute: a build gives the same files wherever it is started. */
@@ -201,9 +202,9 @@ export const { ${exports.join(", ")} } = createRequire(import.meta.url)("./${nam
 };
 
 /**
- * Four builds, one per world: `renderer` (the window), `main` (everything that runs under Node), `preload` (the one
+ * Five builds: `renderer` (the window), `manual` (the page of Help), `main` (everything that runs under Node), `preload` (the one
  * CommonJS file a sandboxed Electron window may load) and `client` (what other people's programs import). They need no other package: only electron stays
- * outside, where there is one, and better-sqlite3 lies beside them as it is. A fifth, `site`, is the window with a lab inside the
+ * outside, where there is one, and better-sqlite3 lies beside them as it is. A sixth, `site`, is the window with a lab inside the
  * page. Only `npm run build:site` makes it.
  */
 const builds: Record<string, UserConfig> = {
@@ -237,6 +238,19 @@ const builds: Record<string, UserConfig> = {
         },
         treeshake: onlyWhatIsUsed,
       },
+    },
+  },
+  manual: {
+    root: at("renderer", "manual"),
+    base: "./",
+    plugins: [polyfills, manual(at()), licences, listInputs],
+    build: {
+      outDir: at("dist", "manual"),
+      emptyOutDir: true,
+      target: browserTargets,
+      sourcemap: true,
+      assetsInlineLimit: 0,
+      modulePreload: false,
     },
   },
   site: {

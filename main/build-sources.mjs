@@ -14,6 +14,10 @@ const sourceNames = [
   "tsconfig.json",
   "package.json",
   "LICENSE",
+  "docs",
+  "README.md",
+  "ARCHITECTURE.md",
+  "CONTRIBUTING.md",
 ];
 
 /** The settings of the build, on which every part depends. */
@@ -24,6 +28,10 @@ const licences = /^(LICENSE|main\/licences\/.*|.*\/OFL\.txt)$/;
 
 /** The window also reads files that are not modules, and finds the shipped algorithms by a pattern. */
 const windowFolders = /^(renderer|assets\/algorithms)\//;
+
+/** The manual is rendered from files that are not modules, by a step of the build. */
+const manualFiles =
+  /^(docs\/|main\/manual\/|[A-Z]+\.md$|shared\/(contract\/manual|text\/escape)\.ts$|renderer\/base\/icon\.svg$)/;
 
 /** All files below `name` in `folder`, sorted by name. Over thousands of files, `join` would take longer than `stat`. */
 export function filesIn(folder, name, found = []) {
@@ -53,7 +61,8 @@ export function digestsOf(root, files) {
       read.has(name) ||
       settings.test(name) ||
       licences.test(name) ||
-      (part === "renderer" && windowFolders.test(name));
+      (part === "renderer" && windowFolders.test(name)) ||
+      (part === "manual" && manualFiles.test(name));
     return hash("sha256", hashes.filter(matters).join("\n"));
   };
 }

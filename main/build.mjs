@@ -12,7 +12,7 @@ import { digestsOf, filesIn, glanceOf } from "./build-sources.mjs";
 import { newEnoughNode, readsTypeScript } from "./newer-node/find.mjs";
 
 /** Each part is a mode of vite.config.ts, and a folder of `dist`. */
-const parts = ["renderer", "main", "client", "preload"];
+const parts = ["renderer", "main", "client", "preload", "manual"];
 /** The file in which the build of a part lists the sources that it has read. It goes into the stamp. */
 const inputsName = "inputs.json";
 const stampName = "build.json";

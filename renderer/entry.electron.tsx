@@ -4,6 +4,7 @@ import { desktopFiles } from "./base/host/files.electron.ts";
 import { labShown } from "./base/idle.ts";
 import { showToast } from "./base/toasts.ts";
 import { serveMenuBar } from "./shell/menus/menu-bar.ts";
+import { offerManual } from "./shell/search/manual.ts";
 import { refuse, startWindow } from "./shell/start.tsx";
 import { showImported } from "./transfer/import.ts";
 
@@ -16,6 +17,8 @@ if (bridge === undefined) {
   );
 } else {
   const connection = connectElectron(bridge);
+  // F1 belongs to the menu bar.
+  offerManual((id) => void bridge.showManual(id));
   startWindow(connection, desktopFiles(bridge, connection));
   bridge.onOpened((news) => {
     if ("sessions" in news) showImported(news.sessions);

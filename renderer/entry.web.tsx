@@ -1,8 +1,10 @@
 import "./base/prelude.ts";
+import { manualPage } from "../shared/contract/manual.ts";
 import { connectWeb, takeToken } from "./base/host/connect.web.ts";
 import { webFiles } from "./base/host/files.web.ts";
 import { pageStorage } from "./base/host/page-storage.ts";
 import { labStore } from "./base/store.ts";
+import { offerManual } from "./shell/search/manual.ts";
 import { refuse, startWindow } from "./shell/start.tsx";
 import { showImported } from "./transfer/import.ts";
 import { registerCommands } from "./base/commands.ts";
@@ -45,6 +47,7 @@ if (token === null) {
       run: () => void open(`${location.pathname}#${new URLSearchParams({ token })}`, "_blank", "noopener"),
     },
   ]);
+  offerManual((id) => open(`${manualPage}#${id}`, "lightcone-manual")?.focus(), ["F1"]);
   startWindow(connection, webFiles(token));
   void showSessions(firstSessions);
 }

@@ -20,4 +20,6 @@ export const channels = {
   writeFile: "lightcone:write-file",
   /** Request of the window: the path of a file that it has saved. */
   showFile: "lightcone:show-file",
+  /** Request of the window: the id of a chapter or heading of the manual. */
+  showManual: "lightcone:show-manual",
 } as const;

@@ -170,7 +170,10 @@ async function showLab(
   limitPermissions(session.defaultSession);
   protocol.handle(
     scheme,
-    withManual(serveFolder(desktop.rendererDir, reportingLoss(desktop.rendererDir, window))),
+    withManual(
+      desktop.rendererDir,
+      serveFolder(desktop.rendererDir, reportingLoss(desktop.rendererDir, window)),
+    ),
   );
   const preferences = new Preferences();
   const reloading = new Reloading(window);

@@ -1,28 +1,32 @@
 /** The application's part of the Help menu: the manual in a window of its own, its folders, and the About box. */
 import { existsSync } from "node:fs";
 import { release } from "node:os";
-import { dirname } from "node:path";
+import { dirname, join } from "node:path";
 import { app, BrowserWindow, clipboard, dialog, type MenuItemConstructorOptions, shell } from "electron";
+import { z } from "zod";
+import { manualFolder, manualPage } from "../../shared/contract/manual.ts";
+import { channels } from "./channels.ts";
+import { withLicences } from "./licences.ts";
 import { logPath } from "./log.ts";
-import { manualPage } from "./manual.ts";
 import type { OwnItems } from "./menu.ts";
-import { type Answer, scheme } from "./scheme.ts";
+import { answerPage } from "./page-requests.ts";
+import { type Answer, scheme, serveFolder } from "./scheme.ts";
 import { bringForward } from "./window.ts";
 
-const manualUrl = `${scheme}://app/manual.html`;
+const folderUrl = `${scheme}://app/${manualFolder}/`;
+const manualUrl = `${scheme}://app/${manualPage}`;
 
-const manualHeaders = {
-  "Content-Type": "text/html; charset=utf-8",
-  "Content-Security-Policy": "default-src 'none'; style-src 'unsafe-inline'; img-src data:",
-};
-
-/** Adds the manual to what the scheme serves. */
-export const withManual =
-  (others: Answer): Answer =>
-  async (request) =>
-    request.url.split("#")[0] === manualUrl
-      ? new Response(manualPage(app.getAppPath()), { headers: manualHeaders })
-      : others(request);
+/** Adds the manual, which lies beside the window's folder, to what the scheme serves. */
+export function withManual(rendererDir: string, others: Answer): Answer {
+  const files = serveFolder(join(rendererDir, "..", manualFolder));
+  return async (request) => {
+    const { url, method } = request;
+    if (!url.startsWith(folderUrl)) return others(request);
+    const response = await files({ url: url.replace(`/${manualFolder}/`, "/"), method });
+    if (!response.ok || url.split("#")[0] !== manualUrl) return response;
+    return new Response(withLicences(await response.text(), app.getAppPath()), { headers: response.headers });
+  };
+}
 
 /** Returns the function that shows a chapter. There is one such window at most, and it closes with the main one. */
 function manualBeside(main: BrowserWindow): (chapter: string) => void {
@@ -85,6 +89,7 @@ export function helpItems(
   version: string,
 ): Pick<OwnItems, "manual" | "help" | "about"> {
   const showChapter = manualBeside(window);
+  answerPage(window, channels.showManual, z.string().max(500), showChapter);
   return {
     manual: { ...item("manual", "Manual", () => showChapter("README")), accelerator: "F1" },
     help: [

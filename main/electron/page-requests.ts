@@ -3,6 +3,17 @@ import { type BrowserWindow, ipcMain } from "electron";
 import type { z } from "zod";
 import { isTrustedSender } from "./security.ts";
 
+/** A window has one listener for all its channels, because Node warns of more than ten. */
+const channelsOf = new WeakMap<BrowserWindow, string[]>();
+
+function removeWith(window: BrowserWindow, channel: string): void {
+  const channels = channelsOf.get(window) ?? [];
+  if (channels.length === 0)
+    window.once("closed", () => channels.forEach((each) => ipcMain.removeHandler(each)));
+  channels.push(channel);
+  channelsOf.set(window, channels);
+}
+
 /** A foreign sender gets null. A malformed request is a mistake of our page, so it is rejected. */
 export function answerPage<Request>(
   window: BrowserWindow,
@@ -14,5 +25,5 @@ export function answerPage<Request>(
   ipcMain.handle(channel, async (event, request: unknown) =>
     isTrustedSender(event, contents) ? answer(schema.parse(request)) : null,
   );
-  window.once("closed", () => ipcMain.removeHandler(channel));
+  removeWith(window, channel);
 }

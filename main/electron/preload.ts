@@ -38,6 +38,7 @@ const bridge: LightconeBridge = {
   writeFile: (piece) => ipcRenderer.invoke(channels.writeFile, piece) as Promise<string | null>,
   pathOf: (file) => webUtils.getPathForFile(file as File),
   showFile: (path) => ipcRenderer.invoke(channels.showFile, path) as Promise<void>,
+  showManual: (id) => ipcRenderer.invoke(channels.showManual, id) as Promise<void>,
 };
 
 ipcRenderer.send(channels.hello, documentId);

@@ -15,6 +15,7 @@ import sirv from "sirv";
 import { type WebSocket, WebSocketServer } from "ws";
 import { decodeFrame, encodeFrame, eventsToJson, jsonEventsQuery } from "../../shared/contract/codec.ts";
 import { LabError } from "../../shared/contract/errors.ts";
+import { manualFolder } from "../../shared/contract/manual.ts";
 import { type LabService, serveConnection } from "../../shared/contract/server.ts";
 import { labProtocol } from "../../shared/contract/web-socket.ts";
 import { originForm, tidyPath } from "../http/addressed.ts";
@@ -36,7 +37,7 @@ export interface WebHostOptions {
   readonly listen?: ListenAddress | undefined;
   /** 0 uses any free port. */
   readonly port: number;
-  /** Folder with the built window. */
+  /** Folder with the built window. The manual lies beside it. */
   readonly rendererDir: string;
   /** Random when absent. */
   readonly token?: string;
@@ -70,6 +71,7 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   const headers = securityHeaders(port, dev?.nonce);
   // Files are looked up at each request: a build while the lab is running removes files, which must not end the lab.
   const files = sirv(rendererDir, { dev: true, setHeaders: cacheAssets });
+  const manual = sirv(join(rendererDir, "..", manualFolder), { dev: true });
 
   server.on("request", (request: IncomingMessage, response: ServerResponse) => {
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
@@ -87,9 +89,10 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
       return refuse(response, 405, `Only ${methods.join(" and ")} here.`);
     }
     if (isSession) return void serveSessionFile(lab, path, request, response);
-    if (dev !== undefined) return dev.serve(request, response);
-    request.url = path;
-    files(request, response, () => refuse(response, 404, "There is nothing here."));
+    const isManual = path.startsWith(`/${manualFolder}/`);
+    if (dev !== undefined && !isManual) return dev.serve(request, response);
+    request.url = isManual ? path.slice(manualFolder.length + 1) : path;
+    (isManual ? manual : files)(request, response, () => refuse(response, 404, "There is nothing here."));
   });
 
   const sockets = new WebSocketServer({

@@ -58,6 +58,8 @@ export interface WindowCommand extends Needing {
   readonly keys?: readonly KeyText[];
   /** More words by which the palette finds the command. */
   readonly keywords?: string;
+  /** A longer text. A command that is found only by this comes after all others. */
+  readonly description?: string;
   /** True for commands that are only available while the live cluster is shown, because they would change the past. */
   readonly live?: boolean;
   /** True for the live command that is available while the lab has no cluster, whatever is shown. */

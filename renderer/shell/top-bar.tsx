@@ -19,6 +19,7 @@ import { TransferMenu } from "../transfer/transfer-menu.tsx";
 import { type Contents, useContents } from "./contents.ts";
 import { CopyLink } from "./copy-link.tsx";
 import { Notices } from "./notices.tsx";
+import { hasManual } from "./search/manual.ts";
 import { SearchField } from "./search/search-field.tsx";
 import styles from "./top-bar.module.css";
 import { places, themeTitles } from "./view-commands.ts";
@@ -123,6 +124,7 @@ function windowMenu(state: LabStore, contents: Contents): readonly MenuEntry[] {
     ...(findCommand("window.open") === undefined ? [] : [item("window.open", state)]),
     "separator",
     { heading: state.lab === null ? "Help" : `Help for Lightcone ${state.lab.version}` },
+    ...(hasManual() ? [item("manual", state)] : []),
     ...(state.isPage ? [] : [item("cards", state)]),
     item("keys", state),
     item("palette", state),

@@ -1,4 +1,4 @@
-/** Lets the palette find each lesson by its name. */
+/** Lets the palette find each lesson by its name and its description. */
 import { useEffect, useState } from "react";
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
 import { registerCommands, type WindowCommand } from "../base/commands.ts";
@@ -6,19 +6,21 @@ import { labStore } from "../base/store.ts";
 import { inOrder } from "../scenarios/describe.ts";
 import { playLessons } from "./open.ts";
 
-const commandOf = ({ id, lesson, name, aliases = [] }: ScenarioInfo): WindowCommand => ({
+const commandOf = ({ id, lesson, name, aliases = [], summary, about }: ScenarioInfo): WindowCommand => ({
   id: `play.${id}`,
   title: `Lesson${lesson === null ? "" : ` ${lesson}`}: ${name}`,
   group: "Lessons",
   keywords: aliases.join(" "),
+  description: `${summary ?? ""} ${about ?? ""}`,
   slides: "too",
   run: () => playLessons([id]),
 });
 
-/** Registers a command for each lesson while the component is mounted. Returns their number. */
-export function useLessonCommands(): number {
+/** Registers a command for each lesson while the component is mounted and wants them. Returns their number. */
+export function useLessonCommands(isWanted = true): number {
   const [count, setCount] = useState(0);
   useEffect(() => {
+    if (!isWanted) return undefined;
     let remove: (() => void) | null = () => undefined;
     const add = ({ scenarios }: { readonly scenarios: readonly ScenarioInfo[] }) => {
       if (remove === null) return;
@@ -34,7 +36,8 @@ export function useLessonCommands(): number {
     return () => {
       remove?.();
       remove = null;
+      setCount(0);
     };
-  }, []);
+  }, [isWanted]);
   return count;
 }

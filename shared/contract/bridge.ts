@@ -74,6 +74,8 @@ export interface LightconeBridge {
   pathOf(file: object): string;
   /** Shows a saved file in the system's file manager. */
   showFile(path: string): Promise<void>;
+  /** Opens the manual's window at a chapter or heading. */
+  showManual(id: string): Promise<void>;
 }
 
 /** A channel over the bridge. It is always connected, because the window exists only as long as the lab's process. */

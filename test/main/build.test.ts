@@ -40,6 +40,10 @@ beforeAll(() => {
     "tsconfig.json",
     "package.json",
     "LICENSE",
+    "docs",
+    "README.md",
+    "ARCHITECTURE.md",
+    "CONTRIBUTING.md",
     "dist",
   ]) {
     cpSync(join(root, name), join(checkout, name), { recursive: true });
@@ -108,7 +112,14 @@ describe("a checkout", () => {
     });
     const right = { status: 0, stdout: `${version}\n` };
     expect(await Promise.all(outcomes)).toEqual([right, right]);
-    expect(readdirSync(dist).sort()).toEqual(["build.json", "client", "main", "preload", "renderer"]);
+    expect(readdirSync(dist).sort()).toEqual([
+      "build.json",
+      "client",
+      "main",
+      "manual",
+      "preload",
+      "renderer",
+    ]);
     expect(readFileSync(join(dist, "main", "notes.txt"), "utf8")).toBe("mine");
     expect(started().stderr).toBe("");
   });
@@ -131,17 +142,24 @@ describe("a checkout", () => {
 
   it.each([
     ["renderer/shell/shell.tsx", ["renderer"]],
-    ["renderer/base/icon.svg", ["renderer"]],
+    ["renderer/base/icon.svg", ["manual", "renderer"]],
+    ["docs/window.md", ["manual"]],
     ["assets/sketches/lamport-figure-1.sketch", ["renderer"]],
     ["main/cli/program.ts", ["main"]],
     ["main/electron/preload.ts", ["preload"]],
     ["shared/pictures/handouts/fonts/Inter-Bold.woff", ["main", "renderer"]],
-    ["main/licences/texts/MIT.txt", ["client", "main", "preload", "renderer"]],
+    ["main/licences/texts/MIT.txt", ["client", "main", "manual", "preload", "renderer"]],
     ["shared/not-imported.ts", []],
   ])("builds only the parts that read %s", (source, expected) => {
     writeFileSync(join(checkout, "vite.config.ts"), copyingConfig);
     started();
-    const outputs = ["client/index.js", "main/cli.js", "preload/preload.cjs", "renderer/index.html"];
+    const outputs = [
+      "client/index.js",
+      "main/cli.js",
+      "manual/index.html",
+      "preload/preload.cjs",
+      "renderer/index.html",
+    ];
     const before = outputs.map(identityOf);
     appendFileSync(join(checkout, source), "\n");
     expect(started().stdout).toBe(`${version}\n`);

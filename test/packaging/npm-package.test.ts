@@ -81,6 +81,7 @@ describe("the package of npm", () => {
       "LICENSE",
       "dist/client/THIRD-PARTY-LICENSES.txt",
       "dist/main/THIRD-PARTY-LICENSES.txt",
+      "dist/manual/THIRD-PARTY-LICENSES.txt",
       "dist/renderer/LICENSE.txt",
       "dist/renderer/THIRD-PARTY-LICENSES.txt",
     ]);
@@ -92,6 +93,10 @@ describe("the package of npm", () => {
   it("holds the whole manual, with its subfolders and pictures", () => {
     const [packed, own] = [installed, root].map((cwd) => globSync(["*.md", "docs/**"], { cwd }).sort());
     expect(packed).toEqual(own);
+    const rendered = globSync("**/*", { cwd: join(installed, "dist", "manual") });
+    expect(rendered).toEqual(
+      expect.arrayContaining(["index.html", "sections.js", join("docs", "pictures", "window.png")]),
+    );
   });
 
   it("asks npm to run no script, and leaves the checkout as it was", () => {

@@ -167,11 +167,12 @@ describe("a packed application", () => {
       "assets/systems",
       "dist/client",
       "dist/main",
+      "dist/manual",
       "dist/preload",
       "dist/renderer",
       "package.json",
     ]);
-    for (const part of ["client", "main", "renderer"]) {
+    for (const part of ["client", "main", "manual", "renderer"]) {
       expect(archived()).toContain(`dist/${part}/THIRD-PARTY-LICENSES.txt`);
     }
     expect(archived()).toContain("dist/renderer/LICENSE.txt");

@@ -22,6 +22,7 @@ const texts = join(root, "main", "licences", "texts");
 const notBundled = {
   main: ["better-sqlite3", "@resvg/resvg-wasm", "rolldown"],
   renderer: ["@fontsource-variable/inter", "@fontsource-variable/jetbrains-mono", "rolldown"],
+  manual: ["@fontsource-variable/inter", "@fontsource-variable/jetbrains-mono"],
   client: ["rolldown"],
 };
 

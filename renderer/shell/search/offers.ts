@@ -1,5 +1,12 @@
 /** The commands that the palette and the search field offer. */
-import { allCommands, isEnabled, titleOf, type WindowCommand } from "../../base/commands.ts";
+import {
+  allCommands,
+  findCommand,
+  isEnabled,
+  runCommand,
+  titleOf,
+  type WindowCommand,
+} from "../../base/commands.ts";
 import { type LabStore, labStore } from "../../base/store.ts";
 
 export interface Offer {
@@ -26,6 +33,12 @@ export function offersNow(): readonly Offer[] {
   return allCommands()
     .filter((command) => command.keyOnly !== true && isEnabled(command, state))
     .map((command) => offerOf(command, state));
+}
+
+/** A section of the manual is offered without being a registered command. */
+export function runOffer({ command }: Offer): void {
+  if (findCommand(command.id) === undefined) void command.run(labStore.getState());
+  else runCommand(command.id);
 }
 
 const wordsOf = (text: string): string[] => text.toLowerCase().split(/\s+/).filter(Boolean);

@@ -1,29 +1,33 @@
 import { Command } from "cmdk";
 import { Search } from "lucide-react";
 import { useMemo, useState } from "react";
-import { inGroups, runCommand } from "../../base/commands.ts";
+import { inGroups } from "../../base/commands.ts";
 import { closeOverlay } from "../../base/store.ts";
 import { Dialog } from "../../base/ui/dialog.tsx";
 import { useExampleCommands } from "../../catalogue/examples.ts";
 import { useLessonCommands } from "../../slides/lesson-commands.ts";
 import { OfferText } from "./offer-text.tsx";
-import { type Offer, offersNow, ranked } from "./offers.ts";
+import { type Offer, offersNow, runOffer } from "./offers.ts";
 import styles from "./palette.module.css";
+import { useFound } from "./use-found.ts";
 
-function run(id: string): void {
+const limits = { commands: Infinity, described: 4, sections: 8 };
+
+function run(offer: Offer): void {
   closeOverlay();
-  runCommand(id);
+  runOffer(offer);
 }
 
-/** Finds commands by typing. It lists all that can run now. */
+/** Finds commands, lessons and sections of the manual by typing. It lists all commands that can run now. */
 export function Palette() {
   const lessons = useLessonCommands();
   const examples = useExampleCommands();
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- The commands of lessons and examples arrive a moment later.
   const offers = useMemo(offersNow, [lessons, examples]);
   const [typed, setTyped] = useState("");
+  const found = useFound(offers, typed, limits);
   const groups: [string, readonly Offer[]][] =
-    typed.trim() === "" ? inGroups(offers, ({ command }) => command.group) : [["", ranked(offers, typed)]];
+    typed.trim() === "" ? inGroups(offers, ({ command }) => command.group) : [["", found]];
   return (
     <Dialog title="Command palette" bare onClose={closeOverlay}>
       <Command className={styles["palette"]} label="Command palette" shouldFilter={false} loop>
@@ -48,7 +52,7 @@ export function Palette() {
                   key={offer.command.id}
                   value={offer.command.id}
                   className={styles["item"]}
-                  onSelect={() => run(offer.command.id)}
+                  onSelect={() => run(offer)}
                 >
                   <OfferText {...offer} />
                 </Command.Item>

@@ -1,17 +1,19 @@
 /** One field for events and commands. What is typed marks events at once; the arrow keys choose a command instead. */
 import { X } from "lucide-react";
-import { type KeyboardEvent, useId, useState } from "react";
-import { findCommand, runCommand } from "../../base/commands.ts";
+import { type KeyboardEvent, useId, useMemo, useState } from "react";
+import { findCommand } from "../../base/commands.ts";
 import { typeSearch } from "../../base/session/searching.ts";
 import { labStore, selectedId, useLab } from "../../base/store.ts";
 import { IconButton } from "../../base/ui/button.tsx";
 import { groupedCount } from "../../base/format.ts";
 import { selectMatch } from "../../session/search.ts";
+import { useLessonCommands } from "../../slides/lesson-commands.ts";
 import { useMatches } from "../../timeline/use-matches.ts";
 import { OfferText } from "./offer-text.tsx";
-import { type Offer, offersNow, ranked } from "./offers.ts";
+import { type Offer, offersNow, runOffer } from "./offers.ts";
 import styles from "./search-field.module.css";
 import { SearchHelp } from "./search-help.tsx";
+import { useFound } from "./use-found.ts";
 
 /** The number of events that match the search, and the position of the selected one, counted from the newest. */
 function Found({ search }: { readonly search: string }) {
@@ -30,12 +32,16 @@ function Found({ search }: { readonly search: string }) {
   );
 }
 
-const listedMax = 5;
+const limits = { commands: 5, described: 2, sections: 3 };
 
-function bestOf(offers: readonly Offer[], typed: string): readonly Offer[] {
-  if (typed.trim() === "")
-    return [{ command: findCommand("palette")!, title: "All commands…", isHarmful: false }];
-  return ranked(offers, typed).slice(0, listedMax);
+function useListed(isOpen: boolean, typed: string): readonly Offer[] {
+  const isSearching = isOpen && typed.trim() !== "";
+  const lessons = useLessonCommands(isSearching);
+  // oxlint-disable-next-line react-hooks/exhaustive-deps -- The commands of lessons arrive a moment later.
+  const offers = useMemo(() => (isSearching ? offersNow() : []), [isSearching, lessons]);
+  const found = useFound(offers, isSearching ? typed : "", limits);
+  if (isSearching || !isOpen) return found;
+  return [{ command: findCommand("palette")!, title: "All commands…", isHarmful: false }];
 }
 
 function leave(): void {
@@ -43,25 +49,25 @@ function leave(): void {
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
 }
 
-function run({ command }: Offer): void {
+function run(offer: Offer): void {
   leave();
-  runCommand(command.id);
+  runOffer(offer);
 }
 
 export function SearchField() {
   const search = useLab((state) => state.search);
   const listId = useId();
-  /** Null while nothing is shown below the field. */
-  const [offers, setOffers] = useState<readonly Offer[] | null>(null);
+  /** Whether offers are shown below the field. */
+  const [isOpen, setOpen] = useState(false);
   /** No command is chosen until an arrow key says so, because Enter on a search for "kill" must not kill. */
   const [chosen, setChosen] = useState(-1);
-  const listed = offers === null ? [] : bestOf(offers, search);
+  const listed = useListed(isOpen, search);
   const onKeyDown = (event: KeyboardEvent) => {
     const step = event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? -1 : 0;
     const offer = listed[chosen];
     if (step !== 0) {
       event.preventDefault();
-      if (offers === null) setOffers(offersNow());
+      setOpen(true);
       setChosen(Math.max(-1, Math.min(listed.length - 1, chosen + step)));
     } else if (event.key === "Escape") leave();
     else if (event.key === "Enter" && offer !== undefined) {
@@ -69,7 +75,7 @@ export function SearchField() {
       event.preventDefault();
       run(offer);
     } else if (event.key === "Enter") {
-      setOffers(null);
+      setOpen(false);
       labStore.getState().openPlace("lab");
       // Enter goes to the newest match first and then back in time.
       selectMatch(event.shiftKey ? 1 : -1);
@@ -89,14 +95,14 @@ export function SearchField() {
         autoComplete="off"
         spellCheck={false}
         value={search}
-        onFocus={() => setOffers(offersNow())}
+        onFocus={() => setOpen(true)}
         onBlur={() => {
-          setOffers(null);
+          setOpen(false);
           setChosen(-1);
         }}
         onChange={(event) => {
           typeSearch(event.target.value);
-          setOffers(offers ?? offersNow());
+          setOpen(true);
           setChosen(-1);
         }}
         onKeyDown={onKeyDown}
@@ -105,7 +111,7 @@ export function SearchField() {
       {search !== "" && <IconButton icon={X} label="Clear the search" onClick={leave} />}
       <div className={styles["below"]}>
         {listed.length > 0 && <Commands id={listId} listed={listed} chosen={chosen} onRun={run} />}
-        {(offers !== null || search !== "") && <SearchHelp />}
+        {(isOpen || search !== "") && <SearchHelp />}
       </div>
     </search>
   );

@@ -109,6 +109,7 @@ export function desktopSuite<Kind extends Application>(
           "send",
           "setMenuBar",
           "showFile",
+          "showManual",
           "writeFile",
         ],
         leaks: [],

@@ -94,6 +94,7 @@ describe("the desktop host", () => {
         "send",
         "setMenuBar",
         "showFile",
+        "showManual",
         "writeFile",
       ],
       require: "undefined",

@@ -1,17 +1,15 @@
-/** What the application does by itself around its page: zoom, recent files, the full screen, Help, and keys on macOS. */
-import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+/** What the application does by itself around its page: zoom, recent files, the full screen, and keys on macOS. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { itemsOf } from "../../../main/electron/menu-entries.ts";
-import { manualPage } from "../../../main/electron/manual.ts";
 import { launchBrowser } from "../../browser.ts";
 import { testLab } from "../../shared/contract/test-lab.ts";
 import * as electron from "./double/electron.ts";
 import { choose, Menu, offered } from "./double/menu.ts";
 import { type OpenDesktop, openDesktop } from "./open-desktop.ts";
-import { redirects } from "../../docs/guides/guide.ts";
 
 vi.mock("electron", () => import("./double/electron.ts"));
 
@@ -144,24 +142,3 @@ it.each(["darwin", "linux", "win32"] as const)(
     expect(run).toHaveBeenCalledExactlyOnceWith("save");
   },
 );
-
-it("has a manual in which every link leads somewhere", () => {
-  const html = manualPage(join(import.meta.dirname, "..", "..", ".."));
-  const all = (pattern: RegExp) => [...html.matchAll(pattern)].map(([, found]) => found);
-  const ids = new Set(all(/ id="([^"]+)"/g));
-  expect(ids).toContain("docs-install");
-  expect(all(/href="#([^"]+)"/g).filter((id) => !ids.has(id))).toEqual([]);
-});
-
-it("shows each page of the manual once, with all its pictures", () => {
-  const cwd = join(import.meta.dirname, "..", "..", "..");
-  const html = manualPage(cwd);
-  for (const page of globSync(["*.md", "docs/**/*.md"], { cwd })) {
-    if (redirects.includes(page.replaceAll("\\", "/"))) continue;
-    const id = page.slice(0, -".md".length).replaceAll(/[\\/]/g, "-");
-    const [, article, again] = html.split(`<article id="${id}">`);
-    expect(again, page).toBeUndefined();
-    const shown = article!.split("</article>")[0]!.match(/<img [^>]*src="data:image\//g);
-    expect(shown?.length, page).toBe(readFileSync(join(cwd, page), "utf8").match(/^!\[/gm)?.length);
-  }
-});

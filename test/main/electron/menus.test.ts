@@ -159,6 +159,21 @@ describe("the menu bar", () => {
     expect([await clusterNow(), desktop.closings()]).toEqual([before, 0]);
   });
 
+  it("opens the manual at a section that the palette has found", async () => {
+    await page.keyboard.press("ControlOrMeta+Shift+P");
+    await page.keyboard.type("wrong wall clock");
+    await page.getByRole("option", { name: "Manual: The window › A wrong wall clock" }).click();
+    await expect.poll(() => electron.allWindows()).toHaveLength(2);
+    const window = electron.allWindows()[1]!;
+    const manual = await window.webContents.page;
+    await manual.getByRole("heading", { name: "A wrong wall clock" }).waitFor();
+    await manual.getByRole("navigation").getByRole("link", { name: "Licences" }).click();
+    await manual.getByRole("heading", { name: "Licences", exact: true }).waitFor();
+    await manual.getByRole("button", { name: "Back" }).click();
+    await manual.getByRole("heading", { name: "A wrong wall clock" }).waitFor();
+    window.close();
+  });
+
   it("is greyed out behind a dialog", async () => {
     await choose("cluster.new");
     await expectItem("node.add", { enabled: false });

@@ -15,7 +15,7 @@ import { liveSign } from "../../renderer/shell/ways.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const copied =
-  "assets dist main renderer shared LICENSE package.json package-lock.json tsconfig.json vite.config.ts";
+  "assets dist docs main renderer shared ARCHITECTURE.md CONTRIBUTING.md LICENSE README.md package.json package-lock.json tsconfig.json vite.config.ts";
 
 function copyCheckout(): string {
   const copy = realpathSync(mkdtempSync(join(tmpdir(), "lightcone-dev-")));

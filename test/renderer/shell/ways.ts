@@ -40,7 +40,12 @@ async function fromPalette(page: Page, typed: string, option: (palette: Locator)
 
 /** Runs the command of the palette whose title begins like this. */
 export const command = (page: Page, title: string): Promise<void> =>
-  fromPalette(page, title, (palette) => palette.getByRole("option", { name: title }).first());
+  fromPalette(page, title, (palette) =>
+    palette
+      .getByRole("option", { name: title })
+      .filter({ hasNotText: /^Manual: / })
+      .first(),
+  );
 
 /** Opens a view below the timeline, with all its controls. */
 export const openView = (page: Page, view: ViewId): Promise<void> =>
