@@ -1,4 +1,6 @@
 /** The actions on the disks of nodes, for the palette, the menus and the lab bar. */
+import { create } from "zustand";
+import type { NodeState } from "../../shared/contract/contract.ts";
 import type { NodeStatus } from "../../shared/contract/state.ts";
 import { confirm } from "../base/ask.ts";
 import type { WindowCommand } from "../base/commands.ts";
@@ -12,21 +14,23 @@ import { type DiskGesture, diskGestures, healDisk, powerCut, powerQuestion } fro
 const isRunning = (node: string) => (state: LabStore) =>
   labAtChoice(state)?.nodes.find(({ id }) => id === node)?.status === "running";
 
-function select(node: string): void {
-  labStore.getState().select({ kind: "node", node });
-}
+/** The node that the view Storage was asked to show. Showing it selects nothing, because keys act on the selection. */
+export const useStorageRequest = create<{ readonly node: string | null }>()(() => ({ node: null }));
 
 /** Shows a node's storage below the timeline. */
-export function showStorage(node: string): void {
-  select(node);
-  labStore.getState().openView("storage");
+export function showStorage(node: string, isEnlarged = false): void {
+  useStorageRequest.setState({ node });
+  labStore.getState().openView("storage", { isEnlarged });
 }
 
 /** Opens one of the forms about a node's disk. */
 export function openForm(node: string, form: "restart" | "disk"): void {
-  select(node);
-  labStore.getState().openOverlay(form);
+  labStore.getState().openOverlay(form, node);
 }
+
+/** The node of the open form, while it belongs to the cluster. */
+export const nodeOfForm = ({ lab, overlayNode }: LabStore): NodeState | null =>
+  lab?.nodes.find(({ id }) => id === overlayNode) ?? null;
 
 async function breakDisk(node: string, { fault }: DiskGesture): Promise<void> {
   if (fault.kind === "power-cut" && !(await confirm(powerQuestion(node)))) return;

@@ -144,6 +144,8 @@ export interface LabStore extends Prefs {
   /** True while the inspector shows the answer to a "why". */
   readonly isAsking: boolean;
   readonly overlay: Overlay;
+  /** The node that the open dialog is about. It need not be selected. */
+  readonly overlayNode: string | null;
   /**
    * The view for lecture rooms: nothing but the slide, or without slides the timeline and map in large
    * type. "blank" hides these too.
@@ -190,7 +192,7 @@ export interface LabStore extends Prefs {
   readonly enlarge: (enlarged: LabStore["enlarged"]) => void;
   readonly keepSizes: (group: string, sizes: Readonly<Record<string, number>>) => void;
   readonly setLecture: (lecture: LabStore["lecture"]) => void;
-  readonly openOverlay: (overlay: Overlay) => void;
+  readonly openOverlay: (overlay: Overlay, node?: string | null) => void;
   /**
    * Brings the live cluster to the step that the user has gone back to, if the command is a choice. Resolves to false
    * when that fails. Null means that the command can be sent at once.
@@ -308,6 +310,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   enlarged: null,
   isAsking: false,
   overlay: null,
+  overlayNode: null,
   lecture: "off",
   slides: "wanted",
 
@@ -407,7 +410,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   keepSizes: (group, sizes) => set({ sizes: { ...get().sizes, [group]: { ...sizes } } }),
   setLecture: (lecture) =>
     set(get().slides === "shown" ? { lecture } : { lecture, place: timelinePlace(get()), enlarged: null }),
-  openOverlay: (overlay) => set({ overlay }),
+  openOverlay: (overlay, overlayNode = null) => set({ overlay, overlayNode }),
 
   async run(command, params) {
     const { connection } = get();

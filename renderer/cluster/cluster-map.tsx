@@ -128,7 +128,7 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
     },
     clicked: choose,
     menu(target) {
-      choose(target);
+      if (target.node === null) choose(target);
       if (!isLive) setEntries((target.node === null ? names : [target.node]).map(perspectiveItem));
       else if (target.node !== null) setEntries(nodeEntries(target.node, nodes, openLink));
       else if (target.link !== null) setEntries(linkEntries(target.link.from, target.link.to, openLink));

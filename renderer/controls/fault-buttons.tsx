@@ -11,11 +11,14 @@ import { Button } from "../base/ui/button.tsx";
 import { commonProblem, Menu, type MenuEntry } from "../base/ui/menu.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { actionOnEachNode, forEachNode } from "../actions/node-entries.ts";
+import { NodeFace } from "../actions/node-face.tsx";
 import { refusalOf, useRefusal } from "../base/joined.ts";
 import { actionOnEachZone } from "../actions/zone-entries.ts";
 
 function ActOrChoose(props: {
   readonly label: string;
+  /** The node that the action is on, if any. */
+  readonly node?: string | undefined;
   /** Null opens the menu instead. */
   readonly action: Action | null;
   /** Why it cannot work, whatever is chosen. */
@@ -44,7 +47,7 @@ function ActOrChoose(props: {
   return (
     <Tooltip text={action.title} keys={action.keys}>
       <Button ref={keepFocus} onClick={() => void perform(action)}>
-        {label}
+        <NodeFace label={label} node={props.node} />
       </Button>
     </Tooltip>
   );
@@ -88,6 +91,7 @@ export function NodeButton({ id }: { readonly id: keyof typeof labels }) {
   return (
     <ActOrChoose
       label={action !== null && isResume(action) ? action.label : labels[id]}
+      node={node ?? undefined}
       action={action?.problem === null ? action : null}
       refusal={commonProblem(actionOnEachNode(id))}
       entries={() => [

@@ -3,6 +3,7 @@ import { RotateCw } from "lucide-react";
 import { useState } from "react";
 import { selectedNode } from "../actions/fault-commands.ts";
 import { forEachNode } from "../actions/node-entries.ts";
+import { NodeFace } from "../actions/node-face.tsx";
 import { runCommand } from "../base/commands.ts";
 import { type Hosting, liveKind } from "../base/kind-views.ts";
 import { useLab } from "../base/store.ts";
@@ -22,14 +23,24 @@ export function RequestButtons({ node }: { readonly node?: string }) {
   return (
     <>
       {usualKinds(lab).map((kind) => (
-        <RequestButton key={kind} kind={kind} node={node ?? clear} />
+        <RequestButton
+          key={kind}
+          kind={kind}
+          node={node ?? clear}
+          isNamed={node === undefined && nodes.length > 1}
+        />
       ))}
       {node === undefined && form && <FormButton {...form} />}
     </>
   );
 }
 
-function RequestButton({ kind, node }: { readonly kind: string; readonly node: string | undefined }) {
+function RequestButton(props: {
+  readonly kind: string;
+  readonly node: string | undefined;
+  readonly isNamed: boolean;
+}) {
+  const { kind, node, isNamed } = props;
   const title = titleOf(kind);
   if (node === undefined)
     return (
@@ -47,7 +58,7 @@ function RequestButton({ kind, node }: { readonly kind: string; readonly node: s
   return (
     <Tooltip text={`${title} at ${node}`}>
       <Button variant="primary" onClick={() => void sendNext(node, kind)}>
-        {title}
+        <NodeFace label={title} node={isNamed ? node : undefined} />
       </Button>
     </Tooltip>
   );

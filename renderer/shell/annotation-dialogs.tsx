@@ -11,7 +11,6 @@ import { closeOverlay, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Field, InputField, TextArea } from "../base/ui/field.tsx";
 import { FormDialog } from "../base/ui/form.tsx";
-import { selectedLane } from "../timeline/lanes/lane-commands.ts";
 import { grouped, groupOf } from "../timeline/lanes/lanes.ts";
 import { useDraft } from "../timeline/notes.ts";
 import styles from "../base/ui/dialog-form.module.css";
@@ -72,7 +71,7 @@ export function NoteDialog() {
 export function GroupDialog() {
   const all = useLab((state) => state.eventLog.lanes);
   const [{ lanes }] = useState(useAnnotations.getState);
-  const selected = useLab(selectedLane);
+  const selected = useLab((state) => state.overlayNode);
   const known = selected === null ? null : groupOf(lanes, selected);
   const [group, setGroup] = useState(
     known ?? {

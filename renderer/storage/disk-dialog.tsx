@@ -6,7 +6,7 @@ import { Dialog } from "../base/ui/dialog.tsx";
 import { InputField, SelectField } from "../base/ui/field.tsx";
 import { FormDialog } from "../base/ui/form.tsx";
 import { Choice } from "../base/ui/toggle.tsx";
-import { selectedNode } from "../actions/fault-commands.ts";
+import { nodeOfForm } from "../actions/disk-commands.ts";
 import {
   faultFrom,
   type FaultForm,
@@ -23,9 +23,9 @@ const operations: readonly { readonly name: FaultForm["operation"]; readonly lab
   { name: "rename", label: "Rename" },
 ];
 
-/** The form for a fault of the selected node's disk, with all its settings. */
+/** The form for a fault of a node's disk, with all its settings. */
 export function DiskDialog() {
-  const node = useLab(selectedNode);
+  const node = useLab(nodeOfForm);
   const hasFiles = !useLab(isSimulated);
   const [form, setForm] = useState(firstFault);
   const set = (part: Partial<FaultForm>) => setForm({ ...form, ...part });
@@ -36,7 +36,7 @@ export function DiskDialog() {
       <Dialog title="Break a disk" onClose={closeOverlay}>
         <p>
           {node === null
-            ? "Select a node first: click it on the cluster map or its name on the timeline."
+            ? "The node no longer belongs to the cluster."
             : `${node.id} is ${node.status}: only the disk of a running node can fail.`}
           {node !== null && hasFiles && " Its files can be broken at any time, in the storage view."}
         </p>

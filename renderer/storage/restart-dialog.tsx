@@ -5,18 +5,18 @@ import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { Disclosure } from "../base/ui/form.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
-import { selectedNode } from "../actions/fault-commands.ts";
+import { nodeOfForm, showStorage } from "../actions/disk-commands.ts";
 import { RecoveryChoice } from "./recovery-choice.tsx";
 import { KindFields, type StorageForm } from "./storage-fields.tsx";
 import styles from "./storage.module.css";
 
-/** Starts the selected node with the chosen settings and shows the result. */
+/** Starts a node with the chosen settings and shows the result. */
 export function RestartDialog() {
-  const node = useLab(selectedNode);
+  const node = useLab(nodeOfForm);
   if (node === null)
     return (
       <Dialog title="Restart a node" onClose={closeOverlay}>
-        <p>Select a node first: click it on the cluster map or its name on the timeline.</p>
+        <p>The node no longer belongs to the cluster.</p>
       </Dialog>
     );
   return <Restart node={node} />;
@@ -27,12 +27,12 @@ function Restart({ node }: { readonly node: NodeState }) {
   const [keepsClock, setKeepsClock] = useState(true);
   const runs = node.pid !== null;
   const start = () => {
-    const { run, openView } = labStore.getState();
+    const { run } = labStore.getState();
     const { clockStore, ...storage } = form;
     const clock = keepsClock ? ("keep" as const) : ("lose" as const);
     closeOverlay();
     const { view, enlarged } = labStore.getState();
-    openView("storage", { isEnlarged: view === "storage" && enlarged === "view" });
+    showStorage(node.id, view === "storage" && enlarged === "view");
     void run("node.restart", { node: node.id, clock, clockStore, storage });
   };
   return (

@@ -1,4 +1,5 @@
-import { useState } from "react";
+import { useLayoutEffect, useState } from "react";
+import { useStorageRequest } from "../actions/disk-commands.ts";
 import { labStore, select, useLab } from "../base/store.ts";
 import { pointedNodes } from "./subject.ts";
 
@@ -15,6 +16,11 @@ export function useChosenNode(nodes: readonly string[]): readonly [string | null
     const wanted = selection === null && subject === null ? [] : pointed();
     setKept({ selection, subject, node: wanted.find((each) => each === node) ?? wanted[0] ?? node });
   }
+  const requested = useStorageRequest((request) => request.node);
+  if (requested !== null && requested !== kept.node) setKept({ selection, subject, node: requested });
+  useLayoutEffect(() => {
+    if (requested !== null) useStorageRequest.setState({ node: null });
+  }, [requested]);
   const choose = (next: string) => {
     setKept({ selection, subject, node: next });
     // A selected write stays, so that its record can be seen on each node.

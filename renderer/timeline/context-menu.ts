@@ -40,8 +40,8 @@ export function entriesFor(at: TimelineTarget | null): readonly MenuEntry[] {
   if (at?.kind === "node")
     moment.push(
       ...(mode.kind === "live"
-        ? [...nodeMenu(at.node), { label: "Lane", entries: laneEntries() }]
-        : laneEntries()),
+        ? [...nodeMenu(at.node), { label: "Lane", entries: laneEntries(at.node) }]
+        : laneEntries(at.node)),
       perspectiveItem(at.node),
     );
   const from = at?.kind === "time" ? at.at : at?.kind === "event" ? eventLog.event(at.id)?.at : undefined;

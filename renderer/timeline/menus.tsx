@@ -2,8 +2,8 @@ import { Ellipsis } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
 import { laneName } from "../../shared/trace/imported/sketched.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
-import { commandItem } from "../base/commands.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { commandItem, findCommand } from "../base/commands.ts";
+import { type LabStore, labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
 import { plural } from "../base/format.ts";
@@ -13,9 +13,13 @@ import { goToNote, noteTitle } from "./notes.ts";
 const items = (...ids: readonly string[]): MenuEntry[] =>
   ids.map((id) => commandItem(id, labStore.getState()));
 
-/** The menu entries for the selected lane. */
-export const laneEntries = (): MenuEntry[] =>
-  items("lane.up", "lane.down", "lane.pin", "lane.hide", "lanes.group", "lane.collapse");
+const ofLane = ["lane.up", "lane.down", "lane.pin", "lane.hide", "lanes.group", "lane.collapse"];
+
+/** The menu entries for the lane of a node, which need not be selected. */
+export function laneEntries(node: string): MenuEntry[] {
+  const state = (): LabStore => ({ ...labStore.getState(), selection: { kind: "node", node } });
+  return ofLane.map((id) => ({ ...commandItem(id, state()), run: () => void findCommand(id)!.run(state()) }));
+}
 
 /** The menu above the timeline: its axis, its lanes, and its notes. */
 export function TimelineMenu() {
@@ -45,7 +49,7 @@ export function TimelineMenu() {
         "separator",
         {
           label: "Lanes",
-          entries: [...laneEntries(), "separator", ...items("lanes.show", "lanes.fit", "lanes.reset")],
+          entries: [...items(...ofLane), "separator", ...items("lanes.show", "lanes.fit", "lanes.reset")],
         },
         { label: "Visible lanes", entries: shown },
         "separator",

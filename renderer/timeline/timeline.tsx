@@ -133,7 +133,7 @@ export function Timeline() {
   useEffect(() => registerCommands(lanes.map(perspectiveCommand)), [lanes]);
 
   const onContextMenu = (target: TimelineTarget) => {
-    if (target.kind !== "time") select(target);
+    if (target.kind === "event") select(target);
     setEntries(entriesFor(target));
   };
   const Level = isStory ? StoryDiagram : EventDiagram;

@@ -12,7 +12,7 @@ const current = (): Lanes => useAnnotations.getState().lanes;
 const arrange = (title: string, lanes: Lanes): void => void annotate(title, { lanes });
 const order = (): readonly string[] => shownTimeline.current?.laneOrder() ?? [];
 
-export function selectedLane({ eventLog, selection }: LabStore): string | null {
+function selectedLane({ eventLog, selection }: LabStore): string | null {
   const node =
     selection?.kind === "event"
       ? eventLog.event(selection.id)?.node
@@ -101,7 +101,7 @@ const ofAllLanes: readonly Omit<WindowCommand, "group">[] = [
     title: "Group lanes…",
     keys: ["Shift+G"],
     keywords: "ungroup",
-    run: (state) => state.openOverlay("group"),
+    run: (state) => state.openOverlay("group", selectedLane(state)),
   },
   {
     id: "lanes.show",

@@ -57,6 +57,7 @@ it("starts a cluster with zones, and treats the loss of one as one fault", async
   await page.getByRole("menuitem", { name: "Zone eu-a" }).press("ArrowRight");
   await page.getByRole("menuitem", { name: "Resume all its nodes" }).press("Enter");
   await expect.poll(chips).toEqual([]);
+  await real.command("Select node-1");
   await real.panel("inspector").getByRole("heading", { name: "node-1 in zone eu-a" }).waitFor();
 
   await real.command("Latency between zones: 25 ms");

@@ -105,11 +105,11 @@ describe("the lab bar", () => {
     await hasChips();
 
     await real.command("Select node-3");
-    await bar().getByRole("button", { name: "Pause", exact: true }).focus();
+    await bar().getByRole("button", { name: "Pause node-3", exact: true }).focus();
     await page.getByRole("tooltip", { name: /^Pause node-3/ }).waitFor({ state: "attached" });
     await page.keyboard.press("Enter");
     await hasChips("node-3 paused");
-    await bar().getByRole("button", { name: "Resume", exact: true }).waitFor();
+    await bar().getByRole("button", { name: "Resume node-3", exact: true }).waitFor();
     await page.keyboard.press("Enter");
     await hasChips();
     expect(await statusOf("node-3")).toBe("running");
@@ -261,7 +261,7 @@ describe("the inspector of a node", () => {
     expect(axe.found).toEqual([]);
     await real.button("Reconnect node-1").click();
     await expect.poll(blocked).toEqual([]);
-    await real.button("Kill node-1").click();
+    await inspector().getByRole("button", { name: "Kill node-1" }).click();
     await inspector().getByText("It was killed.").waitFor();
     await real.button("Start node-1").click();
     await inspector().getByText("It is running.", { exact: true }).waitFor();

@@ -5,6 +5,7 @@ import { Button } from "../../../base/ui/button.tsx";
 import { Menu } from "../../../base/ui/menu.tsx";
 import { Tooltip } from "../../../base/ui/tooltip.tsx";
 import { selectedNode } from "../../../actions/fault-commands.ts";
+import { NodeFace } from "../../../actions/node-face.tsx";
 import {
   type AlgorithmAction,
   choiceEntries,
@@ -33,8 +34,9 @@ export function ActionButtons({
     (action) => action.isFault === faults && (node === undefined || isOfferedBy(action, node)),
   );
   const shown = node === undefined && all.length > buttonsMax ? all.slice(0, buttonsMax - 1) : all;
+  const nodesOffering = (action: AlgorithmAction) => nodes.filter((each) => isOfferedBy(action, each));
   const targetOf = (action: AlgorithmAction) => {
-    const offering = nodes.filter((each) => isOfferedBy(action, each));
+    const offering = nodesOffering(action);
     const isReady =
       selected !== undefined && offering.includes(selected) && problemOf(action, selected) === null;
     return node ?? (offering.length === 1 ? offering[0] : isReady ? selected : undefined);
@@ -42,7 +44,12 @@ export function ActionButtons({
   return (
     <>
       {shown.map((action) => (
-        <ActionButton key={action.id} action={action} node={targetOf(action)} />
+        <ActionButton
+          key={action.id}
+          action={action}
+          node={targetOf(action)}
+          isNamed={node === undefined && nodesOffering(action).length > 1}
+        />
       ))}
       {shown.length < all.length && (
         <Menu
@@ -62,8 +69,11 @@ export function ActionButtons({
 function ActionButton({
   action,
   node,
+  isNamed,
 }: {
   readonly action: AlgorithmAction;
+  /** Whether the node is the selected one of several, so that the button must name it. */
+  readonly isNamed: boolean;
   readonly node: string | undefined;
 }) {
   const look = action.isFault ? {} : ({ variant: "primary" } as const);
@@ -79,7 +89,7 @@ function ActionButton({
   return (
     <Tooltip text={titleOf(action, node)}>
       <Button {...look} onClick={run}>
-        {action.label}
+        <NodeFace label={action.label} node={isNamed ? node : undefined} />
       </Button>
     </Tooltip>
   );

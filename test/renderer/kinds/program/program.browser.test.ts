@@ -97,7 +97,7 @@ describe("a program in the window", () => {
     await real.command("Read at n1");
     await sees("n1 responded to read: [0]");
 
-    await inBar("Kill").click();
+    await inBar("Kill n0").click();
     await panel("inspector").getByText("A restart begins with an empty memory.").waitFor();
     const texts = [await bar().innerText(), await panel("inspector").innerText()];
     for (const opener of [

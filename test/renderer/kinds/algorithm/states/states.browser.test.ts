@@ -79,7 +79,7 @@ describe("an algorithm in the window", () => {
     await real.command("Want at A");
     await label("inside").waitFor();
     await real.command("Select B");
-    await inBar("Want").click();
+    await inBar("Want B").click();
     await label("“one inside” is broken").waitFor();
     await label("A: inside; B: inside").waitFor();
     await panel("inspector").getByText("The steps that led to it").waitFor();
