@@ -46,6 +46,8 @@ export function shrink(state: LabStore): void {
 
 /** What Escape does now: it undoes one thing, the outermost first. Null when there is nothing to undo. */
 function escapeOf(state: LabStore): (() => void) | null {
+  // The table or comparison that covers the lab has its own Escape.
+  if (state.isCovered) return null;
   const showsTimeline = (state.place === "lab" || isKindPlace(state.place)) && state.enlarged !== "view";
   if (state.seenBy !== null && showsTimeline) return () => labStore.setState({ seenBy: null });
   if (state.lecture !== "off") return () => state.setLecture("off");

@@ -6,6 +6,9 @@ import { cx } from "./cx.ts";
 import styles from "./dialog.module.css";
 import { useScrollFocus } from "./use-scroll-focus.ts";
 
+/** The last one is on top. */
+const openDialogs: HTMLDialogElement[] = [];
+
 /**
  * A modal dialog of the browser. The browser keeps the focus inside, disables the rest of the page, and closes the
  * dialog with Escape. Mount it only while it is open. The element with `data-focus` gets the focus.
@@ -27,6 +30,7 @@ export function Dialog(props: {
   useEffect(() => {
     const dialog = element.current!;
     dialog.showModal();
+    openDialogs.push(dialog);
     const wanted = dialog.querySelector<HTMLElement>("[data-focus]");
     (wanted ?? dialog).focus();
     if (wanted instanceof HTMLInputElement) wanted.select();
@@ -36,15 +40,28 @@ export function Dialog(props: {
       event.preventDefault();
       onClose();
     });
+    const closeOnEscape = (event: KeyboardEvent) => {
+      if (event.key !== "Escape") return;
+      // Otherwise the browser would go on to close the dialog below this one.
+      event.preventDefault();
+      onClose();
+    };
     // A tooltip inside of the dialog would handle the first Escape, and the dialog would stay open.
-    on("keydown", (event) => {
-      if (event.key === "Escape") onClose();
-    });
+    on("keydown", closeOnEscape);
+    // When the focused control is removed or disabled, keys go to the body, and would act on the window behind.
+    const takeStrayKey = (event: KeyboardEvent) => {
+      if (openDialogs.at(-1) !== dialog || event.composedPath().includes(dialog)) return;
+      event.stopImmediatePropagation();
+      dialog.focus();
+      closeOnEscape(event);
+    };
+    window.addEventListener("keydown", takeStrayKey, { capture: true, signal: ending.signal });
     on("pointerdown", (event) => {
       if (event.target === dialog) onClose();
     });
     return () => {
       ending.abort();
+      openDialogs.splice(openDialogs.indexOf(dialog), 1);
       dialog.close();
     };
   }, [onClose]);

@@ -132,3 +132,11 @@ describe("the registry of commands", () => {
     expect(title("load.toggle")).toBe("Stop the load");
   });
 });
+
+it("leaves Escape to a table that covers the lab", () => {
+  const escape = viewCommands.find(({ id }) => id === "selection.clear")!;
+  labStore.setState({ isAsking: true });
+  expect(isEnabled(escape, labStore.getState())).toBe(true);
+  labStore.setState({ isCovered: true });
+  expect(isEnabled(escape, labStore.getState())).toBe(false);
+});
