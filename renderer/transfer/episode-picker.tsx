@@ -2,13 +2,14 @@
 import { type ReactNode, useDeferredValue, useMemo, useState } from "react";
 import type { EpisodesWish } from "../../shared/contract/transfer.ts";
 import { describeMoment } from "../../shared/explain/episodes/account.ts";
-import { episodesIn, summaryId } from "../../shared/explain/episodes/episodes.ts";
+import { type Episodes, findEpisodes, summaryId } from "../../shared/explain/episodes/episodes.ts";
 import type { FormatName } from "../../shared/formats/export/formats.ts";
 import { episodeDeck } from "../../shared/pictures/handouts/episodes/deck.ts";
 import { type Page, pagesOf } from "../../shared/pictures/handouts/episodes/pages.ts";
 import type { Choice } from "../../shared/pictures/handouts/episodes/sections.ts";
 import { sheetOf } from "../../shared/pictures/handouts/sheet.ts";
 import { drawSlide, sizeFor } from "../../shared/pictures/slides/draw-slide.ts";
+import type { Work } from "../../shared/work.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { currentOutline } from "../base/session/use-outline.ts";
 import { labStore } from "../base/store.ts";
@@ -19,7 +20,7 @@ import { measureIn, Shapes } from "../timeline/story/shapes.tsx";
 import { sessionName } from "./export.ts";
 import styles from "./transfer.module.css";
 
-interface Props extends EpisodesWish {
+export interface PickerProps extends EpisodesWish {
   readonly format: FormatName;
   /** Null when one row is exported, and there is nothing to choose. */
   readonly onChange: ((ids: string[]) => void) | null;
@@ -36,10 +37,16 @@ function previewPagesOf(choice: Choice, slides: EpisodesWish["slides"]): Page[] 
   }));
 }
 
-export function EpisodePicker({ ids: given, slides, format, onChange }: Props) {
-  const [episodes] = useState(() =>
-    episodesIn(labStore.getState(), useAnnotations.getState().notes, currentOutline()),
-  );
+export const findShownEpisodes = (): Work<Episodes> =>
+  findEpisodes(labStore.getState(), useAnnotations.getState().notes, currentOutline());
+
+export function EpisodePicker({
+  episodes,
+  ids: given,
+  slides,
+  format,
+  onChange,
+}: PickerProps & { readonly episodes: Episodes }) {
   const { eventLog } = episodes.inquiry;
   const ids = given ?? (format === "pdf" && slides === undefined ? episodes.pdfIds : episodes.defaultIds);
   const pages = useMemo(

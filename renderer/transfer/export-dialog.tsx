@@ -1,4 +1,4 @@
-import { lazy, type ReactNode, Suspense, useState } from "react";
+import { type ReactNode, useState } from "react";
 import {
   diagramWidthsCm,
   type EpisodesWish,
@@ -26,6 +26,7 @@ import { InputField, SelectField } from "../base/ui/field.tsx";
 import { FormDialog } from "../base/ui/form.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { hasWrittenSlides, useSlides } from "../slides/store.ts";
+import { EpisodeLoader } from "./episode-loader.tsx";
 import { copy, type Delivery, exportSession, save } from "./export.ts";
 import { hasEpisodes, partsOf } from "./parts.ts";
 import { openInPerfetto, perfettoAddress } from "./perfetto.ts";
@@ -33,8 +34,6 @@ import { screenPictures } from "./screen/pictures.ts";
 import { sheetFormats } from "./sheet-formats.ts";
 import { hasRecordedSlides, saveRecordedSlides } from "./slides.ts";
 import styles from "./transfer.module.css";
-
-const EpisodePicker = lazy(async () => ({ default: (await import("./episode-picker.tsx")).EpisodePicker }));
 
 const textDiagrams: ReadonlySet<FormatName> = new Set(["mermaid", "plantuml", "tikz"]);
 const widths = [
@@ -177,9 +176,7 @@ export function ExportDialog(request: ExportRequest) {
         <p>The exported page contains all events. The episodes that you select are listed first.</p>
       )}
       {takesEpisodes && (
-        <Suspense fallback={<div className={styles["picker"]} />}>
-          <EpisodePicker {...wish} format={offer.format} onChange={episode === undefined ? setIds : null} />
-        </Suspense>
+        <EpisodeLoader {...wish} format={offer.format} onChange={episode === undefined ? setIds : null} />
       )}
     </FormDialog>
   );

@@ -20,8 +20,9 @@ import { reaching, foldedIn } from "../../trace/outline/rows.ts";
 import type { Outline, OutlineRow, RowKind } from "../../trace/outline/types.ts";
 import { justBefore, noSubject } from "../../trace/search/subject.ts";
 import { sentenceOf } from "../../trace/words/sentences.ts";
+import { finish, type Work } from "../../work.ts";
 import { Inquiry } from "../explanation.ts";
-import { describeRow, type Group, groupsOf, isUnreceived, isUsersNote, withInnerRows } from "./groups.ts";
+import { describeRow, findGroups, type Group, isUnreceived, isUsersNote, withInnerRows } from "./groups.ts";
 
 export interface Episode extends Group {
   /** That of its row, if it has only one. It stays the same while the session grows. */
@@ -65,14 +66,20 @@ export class Episodes {
   readonly pdfIds: readonly string[];
   readonly #notes: readonly Note[];
 
-  constructor(inquiry: Inquiry, notes: readonly Note[], outline: Outline) {
+  /** `groups`: those of the outline, if they have been found already. */
+  constructor(
+    inquiry: Inquiry,
+    notes: readonly Note[],
+    outline: Outline,
+    groups = finish(findGroups(inquiry, outline.rows)),
+  ) {
     this.inquiry = inquiry;
     this.outline = outline;
     const isNote = (row: OutlineRow) => isUsersNote(inquiry.eventLog, row);
     const recorded = outline.rows.filter(isNote).map(({ id, at, title }) => ({ id, at, text: title }));
     this.#notes = [...recorded, ...notes.map((note) => ({ ...note, id: `annotation-${note.id}` }))];
     const rows = outline.rows.filter((row) => !isNote(row));
-    const ofRows = this.#ofRows(rows).sort((a, b) => a.at - b.at);
+    const ofRows = this.#ofRows(rows, groups).sort((a, b) => a.at - b.at);
     const ofNotes = this.#notes.map((note) => noteEpisode(inquiry.eventLog, note, rows));
     this.all = [...ofRows, ...ofNotes].sort((a, b) => a.at - b.at);
     const idsAmong = (offered: readonly Episode[]): string[] => {
@@ -114,8 +121,7 @@ export class Episodes {
     return this.#ofRow(row, false);
   }
 
-  #ofRows(rows: readonly OutlineRow[]): Episode[] {
-    const groups = groupsOf(this.inquiry, rows);
+  #ofRows(rows: readonly OutlineRow[], groups: readonly Group[]): Episode[] {
     const alone = new Set(groups.flatMap((group) => (group.rows.length === 1 ? group.rows : [])));
     const requests = withInnerRows(rows).filter(({ kind }) => kind === "request");
     // Raft elects leaders also while all requests go past it.
@@ -166,6 +172,16 @@ export const episodesIn = (
   notes: readonly Note[],
   outline = outlineOf(eventLog),
 ): Episodes => new Episodes(new Inquiry(eventLog, causality), notes, outline);
+
+/** The same in steps, because finding the cause of each failed request takes long. */
+export function* findEpisodes(
+  { eventLog, causality }: Pick<Inquiry, "eventLog" | "causality">,
+  notes: readonly Note[],
+  outline: Outline,
+): Work<Episodes> {
+  const inquiry = new Inquiry(eventLog, causality);
+  return new Episodes(inquiry, notes, outline, yield* findGroups(inquiry, outline.rows));
+}
 
 /** A demonstration makes its point with its last write. */
 function exampleOf(row: OutlineRow): OutlineRow {

@@ -7,6 +7,7 @@ import { isReply } from "../../trace/clients/requests.ts";
 import { labLane } from "../../events/event.ts";
 import { fieldOf } from "../../events/typed.ts";
 import { writtenText } from "../../trace/imported/written.ts";
+import type { Work } from "../../work.ts";
 import { explainRow } from "../causes/rows.ts";
 import { eventsIn, type Inquiry } from "../explanation.ts";
 
@@ -70,13 +71,15 @@ function causeOf(inquiry: Inquiry, row: OutlineRow, faults: readonly OutlineRow[
 }
 
 /** The example has the commonest outcome. It was received by a node if any was, and sent by hand if any of those was. */
-function failureGroups(inquiry: Inquiry, top: readonly OutlineRow[]): Group[] {
+function* failureGroups(inquiry: Inquiry, top: readonly OutlineRow[]): Work<Group[]> {
   const all = withInnerRows(top);
   const faults = all.filter(({ kind }) => kind === "fault");
-  const failures = all
-    .filter(({ status }) => status === "failed")
-    .sort((a, b) => a.at - b.at)
-    .map((row) => ({ row, cause: causeOf(inquiry, row, faults) }));
+  const failed = all.filter(({ status }) => status === "failed").sort((a, b) => a.at - b.at);
+  const failures: { row: OutlineRow; cause: ReturnType<typeof causeOf> }[] = [];
+  for (const row of failed) {
+    yield failures.length / failed.length;
+    failures.push({ row, cause: causeOf(inquiry, row, faults) });
+  }
   const isListed = top.every(
     ({ failed = 0, rows = [] }) => failed <= rows.filter(({ status }) => status === "failed").length,
   );
@@ -94,14 +97,14 @@ function failureGroups(inquiry: Inquiry, top: readonly OutlineRow[]): Group[] {
 }
 
 /** `top`: the rows of the outline. A group may have a single row. */
-export function groupsOf(inquiry: Inquiry, top: readonly OutlineRow[]): Group[] {
+export function* findGroups(inquiry: Inquiry, top: readonly OutlineRow[]): Work<Group[]> {
   const ofKind = (kind: OutlineRow["kind"]) => top.filter((row) => row.kind === kind && !row.rows);
   // They share the fault that destroyed them, the write that they missed, or their oldest sibling.
   const losses = groupsBy(ofKind("loss"), ({ events }) => events[0]);
   const staleReads = groupsBy(ofKind("stale read"), ({ events }) => events.at(-1));
   const conflicts = groupsBy(ofKind("conflict"), ({ subject }) => `${subject.span?.from} ${subject.key}`);
   return [
-    ...failureGroups(inquiry, top),
+    ...(yield* failureGroups(inquiry, top)),
     ...losses.map((rows) => ({
       title: `${rows.length} acknowledged writes are lost`,
       rows,
