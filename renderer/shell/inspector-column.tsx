@@ -47,7 +47,7 @@ function useParts() {
   const [isDemonstration, hasSteps] = [useLab(showsDemonstration), useSteps().length > 0];
   const isInCard = isLive && lesson !== null;
   // The outline would give away what a lesson has not shown yet.
-  const isHeldBack = isInCard || isUnfolding || (hasSlides && !isOut);
+  const isHeldBack = isUnfolding || (hasSlides && !isOut);
   const { rows, counts } = useOutline();
   const hasOutline = rows.length > 0 && !isHeldBack;
   // A lab may start with a load, and its user still needs the welcome.

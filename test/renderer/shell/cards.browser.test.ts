@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { beforeEach, expect, it } from "vitest";
 import type { RunningLab } from "../../main/lab/running-lab.ts";
 import { useRealWindow } from "./real-window.ts";
+import { outlineRow } from "./ways.ts";
 
 const real = useRealWindow(3, { hasLessons: false });
 const { button, panel } = real;
@@ -23,6 +24,7 @@ it("leads from the invitation through a first write, and ends with the write and
   await page.getByText(/have stored “tea”/).waitFor();
   await drawn("write tea");
   expect(await panel("timeline").locator("svg").getByText("write tea").count()).toBe(1);
+  await outlineRow(page, /write drink = tea.* ok/).waitFor();
   await button("Read it elsewhere").click();
   await panel("cards")
     .getByText(/returned “tea”/)
