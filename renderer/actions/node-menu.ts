@@ -1,5 +1,5 @@
 import { labAtChoice } from "../base/demonstration.ts";
-import { kinds } from "../base/kind-views.ts";
+import { kinds, liveKind } from "../base/kind-views.ts";
 import { labStore } from "../base/store.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
 import { actionEntries } from "./act.ts";
@@ -13,7 +13,7 @@ export function nodeMenu(node: string, more: readonly MenuEntry[] = []): MenuEnt
   if (status === undefined) return [];
   const target = { kind: "node", node } as const;
   return [
-    { heading: `${node}, ${status}` },
+    { heading: [node, status, liveKind().leadOf?.(node)].filter(Boolean).join(", ") },
     ...actionEntries(target, ["run", "network"]),
     ...more,
     ...kinds.flatMap((each) => each.nodeMenu?.(node) ?? []),

@@ -86,6 +86,8 @@ interface Parts<Own extends string> {
   readonly strategyOf?: (eventLog: EventLog, key: string) => string;
   /** More about a request, in its row of the outline and in the inspector. */
   readonly RequestFacts?: ComponentType<EventProps>;
+  /** What menus say of a node that leads, such as "leader". Null for other nodes. */
+  readonly leadOf?: (node: string) => string | null;
   readonly node?: NodeParts;
   readonly event?: EventParts;
   readonly buttons?: KindButtons;

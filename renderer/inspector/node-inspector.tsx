@@ -3,7 +3,7 @@ import { ChevronDown } from "lucide-react";
 import type { NodeId } from "../../shared/ids.ts";
 import { isJoined } from "../../shared/trace/cluster.ts";
 import { concerns } from "../../shared/trace/faults/labels.ts";
-import type { Belief, ModelNode } from "../../shared/trace/state/fold.ts";
+import type { Belief } from "../../shared/trace/state/fold.ts";
 import type { SessionModel } from "../../shared/trace/state/model.ts";
 import { laneName } from "../../shared/trace/imported/sketched.ts";
 import { zonesOf } from "../../shared/trace/zones.ts";
@@ -29,6 +29,7 @@ import { heldSize, useHeld } from "../cluster/held.ts";
 import { LatestEvents } from "./latest-events.tsx";
 import { nodeSentence } from "./describe-node.ts";
 import { Gaps } from "./gaps.tsx";
+import { NodeReach } from "./node-reach.tsx";
 import parts from "./parts.module.css";
 import { Faults, NodeDot, NodeName } from "./parts.tsx";
 
@@ -74,6 +75,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
         </Button>
       </div>
       <Faults faults={faults.filter(({ kind }) => kind !== "process")} of={node} />
+      {known !== undefined && <NodeReach known={known} live={live} />}
       {Facts && <Facts node={node} />}
       <Gaps node={node} until={model.at} />
       {doubts.length > 0 && (
@@ -93,7 +95,6 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
           <dl className={styles["facts"]}>
             <Fact name="Clock store">{known.clockStore ?? "not known yet"}</Fact>
             {live !== undefined && <Fact name="Log">{live.storage.log}</Fact>}
-            {live !== undefined && <Fact name="Data directory">{live.dataDir}</Fact>}
           </dl>
           <Button onClick={() => showStorage(node)}>Show its storage</Button>
         </Fold>
@@ -106,7 +107,9 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
       </Fold>
       {known !== undefined && (
         <Fold title="Details">
-          <Details {...known} />
+          <dl className={styles["facts"]}>
+            <Fact name="Events">{groupedCount(labStore.getState().eventLog.lane(node).length)}</Fact>
+          </dl>
         </Fold>
       )}
     </article>
@@ -198,18 +201,5 @@ function Opinions({ opinions, now }: { readonly opinions: readonly Opinion[]; re
         </li>
       ))}
     </ul>
-  );
-}
-
-function Details({ node, address, pid }: ModelNode) {
-  const isProcess = !useLab(isSimulated);
-  const hasAddress = useFeature("host");
-  const isOwn = useLab(({ eventLog }) => !isJoined(eventLog));
-  return (
-    <dl className={styles["facts"]}>
-      {isProcess && hasAddress && <Fact name="Address">{address === "" ? "not known yet" : address}</Fact>}
-      {isProcess && isOwn && <Fact name="Process">{pid ?? "none"}</Fact>}
-      <Fact name="Events">{groupedCount(labStore.getState().eventLog.lane(node).length)}</Fact>
-    </dl>
   );
 }

@@ -8,7 +8,7 @@ import { KeyPanel } from "./key/key-panel.tsx";
 import { KeysView } from "./key/keys-view.tsx";
 import { MerklePair, MerklePanel } from "./merkle/merkle-panel.tsx";
 import { useStoreForms } from "./new-cluster/store-form.tsx";
-import { raftCommands, raftCommandsOf, raftMenu, raftMenus } from "./raft/actions.ts";
+import { raftCommands, raftCommandsOf, raftLeadOf, raftMenu, raftMenus } from "./raft/actions.ts";
 import { RaftPanel } from "./raft/raft-panel.tsx";
 import { recordSources } from "./record-sources.ts";
 import { storeWayOf } from "./request-way.ts";
@@ -111,6 +111,7 @@ export const storeViews: KindViews<Fact> = {
     "speed",
   ],
   nodeMenu: raftMenus,
+  leadOf: raftLeadOf,
   storedBy(event) {
     if (event.name === "hint-kept") return { key: event.key };
     const { keys, index, version = index } = detailOf(event, "raft-apply");

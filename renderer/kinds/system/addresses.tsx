@@ -1,33 +1,11 @@
 /** What a person needs for a client of their own: addresses and folders to copy, and the client's location. */
-import { Fragment } from "react";
 import type { SystemState } from "../../../shared/contract/state.ts";
 import { labStore, useLab } from "../../base/store.ts";
-import { CopyButton } from "../../base/ui/copy-button.tsx";
+import { CopiedList } from "../../base/ui/copied-list.tsx";
 import { Section } from "../../base/ui/event-parts.tsx";
 import { SelectField } from "../../base/ui/field.tsx";
 import { Fold } from "../../base/ui/fold.tsx";
 import styles from "./system.module.css";
-
-interface Copied {
-  readonly name: string;
-  /** Its name inside a sentence. */
-  readonly what: string;
-  readonly text: string;
-}
-
-export function CopiedList({ rows }: { readonly rows: readonly Copied[] }) {
-  return (
-    <dl className={styles["copied"]}>
-      {rows.map(({ name, what, text }) => (
-        <Fragment key={name}>
-          <dt>{name}</dt>
-          <dd className={styles["text"]}>{text}</dd>
-          <CopyButton what={what} text={text} />
-        </Fragment>
-      ))}
-    </dl>
-  );
-}
 
 /** Only an advertised address leads through the lab's links. */
 export function OwnClient(props: { readonly system: SystemState; readonly isFolded: boolean }) {
@@ -81,10 +59,10 @@ export function NodeAddresses({ node }: { readonly node: string }) {
       : [{ name: `${port}, direct`, what: `the direct ${port} address of ${node}`, text: listen }]),
   ]);
   return (
-    <Fold title="Addresses">
+    <Section title="Addresses">
       <CopiedList
         rows={[...rows, { name: "folder", what: `the data directory of ${node}`, text: known.folder }]}
       />
-    </Fold>
+    </Section>
   );
 }

@@ -17,7 +17,8 @@ import { useSteadyModel } from "../../base/use-steady-model.ts";
 import { heldSize, useHeld } from "../../cluster/held.ts";
 import { titleOf, usualKinds } from "../../hosting/actions.ts";
 import { Failure, LoadButton, Warnings } from "../../hosting/overview-parts.tsx";
-import { CopiedList, OwnClient } from "./addresses.tsx";
+import { CopiedList } from "../../base/ui/copied-list.tsx";
+import { OwnClient } from "./addresses.tsx";
 import { situationOf } from "./situation.ts";
 import styles from "./system.module.css";
 

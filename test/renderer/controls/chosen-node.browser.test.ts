@@ -49,3 +49,18 @@ it("no dialog or menu selects a node, and a button names the node that it acts o
   await inBar("Kill node-1").click();
   await expect.poll(statuses).toEqual(["killed", "running", "running"]);
 });
+
+it("the menus mark the Raft leader", async () => {
+  const { page, running } = real;
+  await running.call("data.put", { node: "node-1", key: "lock", value: "ann", consistency: "strong" });
+  const leader = (await running.recorded()).findLast(
+    ({ name, detail }) => name === "raft-role" && detail?.["role"] === "leader",
+  )!.node;
+  await page.getByRole("treeitem", { name: /write lock.* ok/ }).waitFor();
+  await inBar("Kill").click();
+  await item(`${leader} (leader)`).waitFor();
+  expect(await page.getByRole("menuitem", { name: "leader" }).count()).toBe(1);
+  await page.keyboard.press("Escape");
+  await onMap(leader).click({ button: "right" });
+  await page.getByRole("menu").getByText(`${leader}, running, leader`).waitFor();
+});

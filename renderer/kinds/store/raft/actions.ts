@@ -1,6 +1,10 @@
 /** The actions on a Raft group and on its members, for the Raft panel, the menus of nodes and the palette. */
 import { modelAt } from "../../../../shared/trace/state/model.ts";
-import { groupsOf, type RaftGroup } from "../../../../shared/kinds/store/trace/raft/groups.ts";
+import {
+  describeLedGroups,
+  groupsOf,
+  type RaftGroup,
+} from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { nodeOf } from "../../../../shared/kinds/store/trace/raft/state.ts";
 import { commandItem, type WindowCommand } from "../../../base/commands.ts";
 import { choiceMoment } from "../../../base/demonstration.ts";
@@ -20,6 +24,7 @@ const nobody: RaftGroup = {
 };
 
 const groupsNow = (): RaftGroup[] => groupsOf(modelAt(labStore.getState().eventLog, choiceMoment()));
+export const raftLeadOf = (node: string): string | null => describeLedGroups(groupsNow(), node);
 const needsLeader = ({ leader }: RaftGroup) =>
   leader === null ? "The group has no leader now: wait for the election, or start one." : null;
 
