@@ -246,7 +246,7 @@ export interface MapMoment {
 export interface ZoneSituation {
   /** The zone of each node of the cluster. */
   readonly zones: ReadonlyMap<string, string>;
-  /** The nodes that run, without those that are cut off. */
+  /** The nodes that run and can all exchange messages. Empty if the links leave no such group. */
   readonly left: readonly string[];
   readonly subject: Pick<Subject, "key" | "isStrong">;
 }

@@ -9,6 +9,8 @@ import { zonesOf } from "../../shared/trace/zones.ts";
 import { kindIn } from "../base/kind-views.ts";
 import { isHalted, shownNodes } from "../base/nodes.ts";
 import { useSubject } from "../base/subject.ts";
+import { connectedAmong } from "./cut.ts";
+import { settingsOf, silentPairs } from "./network.ts";
 
 /** The zones of these nodes. The same map as long as they are the same. */
 export function useZonesOf(eventLog: EventLog, nodes: readonly string[]): ReadonlyMap<string, string> {
@@ -32,7 +34,8 @@ export function useZoneSentence(
   const subject = useSubject();
   if (zones.size === 0) return null;
   const running: string[] = shownNodes(model).flatMap(({ node, status }) => (isHalted(status) ? [] : node));
-  const left =
+  const main =
     sides.map((side) => side.filter((node) => running.includes(node))).find(({ length }) => length > 0) ?? [];
+  const left = connectedAmong(main, silentPairs(settingsOf(model)));
   return kindIn(eventLog).describeZones?.(model, { zones, left, subject }) ?? null;
 }

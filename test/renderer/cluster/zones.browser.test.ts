@@ -43,6 +43,12 @@ it("starts a cluster with zones, and treats the loss of one as one fault", async
   await real.button("End: zone eu-c cut off").click();
   await expect.poll(chips).toEqual([]);
 
+  // Nothing that node-2 sends arrives, so its replicas do not count.
+  await running.call("partition.make", { kind: "one-way", node: "node-2" });
+  await map.getByText("Every key still has at least 2 of its 3 replicas within reach.").waitFor();
+  await real.button("Heal").click();
+  await map.getByText("If any zone is lost").waitFor();
+
   await real.button("Kill").click();
   await choose("eu-b (nodes 2, 5)");
   await expect.poll(chips).toEqual(["zone eu-b killed"]);
