@@ -159,6 +159,15 @@ export class StrongRequests {
         });
       case "cluster-snapshot":
         return this.#submit(request, { kind: "snapshot", after: this.#out.cut });
+      case "get":
+        // The node's own read before a cluster snapshot. No client has sent it, so it is not recorded as a request.
+        return this.#admit({
+          id: request,
+          operation: asked,
+          token,
+          mayForward: true,
+          done: (outcome) => this.#out.answer(request, outcome),
+        });
       case "take-over":
         return this.#takeOver(request);
       default:

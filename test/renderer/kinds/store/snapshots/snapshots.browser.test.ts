@@ -1,5 +1,7 @@
 /** Cluster snapshots in the whole window, over a real lab. */
 import { expect, it } from "vitest";
+import { EventLog } from "../../../../../shared/trace/event-log.ts";
+import { outlineOf } from "../../../../../shared/trace/outline/outline.ts";
 import { Axe } from "../../../shell/axe.ts";
 import { useRealWindow } from "../../../shell/real-window.ts";
 
@@ -21,6 +23,11 @@ it("takes and collects a snapshot, restores it into a smaller cluster, and undoe
   await said(/No snapshots yet/);
   await button("Take a snapshot").click();
   await said(/is stored on node-1, node-2 and node-3/);
+  const { rows } = outlineOf(EventLog.of(await running.recorded()));
+  expect(rows.filter(({ kind }) => kind === "request").map(({ title }) => title)).toEqual([
+    expect.stringMatching(/^write cart/),
+    expect.stringMatching(/snapshot/),
+  ]);
   await button("Collect").click();
   await said(/All parts are in/);
   await button("Verify").click();
