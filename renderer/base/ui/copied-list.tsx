@@ -8,14 +8,16 @@ export interface Copied {
   /** Its name inside a sentence. */
   readonly what: string;
   readonly text: string;
+  /** True for a long text, which then stands below its name. */
+  readonly isLong?: boolean;
 }
 
 export function CopiedList({ rows }: { readonly rows: readonly Copied[] }) {
   return (
     <dl className={styles["copied"]}>
-      {rows.map(({ name, what, text }) => (
+      {rows.map(({ name, what, text, isLong }) => (
         <Fragment key={name}>
-          <dt>{name}</dt>
+          <dt data-long={isLong}>{name}</dt>
           <dd className={styles["text"]}>{text}</dd>
           <CopyButton what={what} text={text} />
         </Fragment>

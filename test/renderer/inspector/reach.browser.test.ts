@@ -23,6 +23,11 @@ it("shows the process, address and data directory, and copies a curl line that w
   expect(stdout).toContain('"node-2"');
   expect(stdout).not.toContain('"error":{');
 
+  // Showing another node's storage leaves the selection alone.
+  await real.openView("storage");
+  await real.command("Show the storage of node-1");
+  await real.panel("storage").getByRole("radio", { name: "node-1", checked: true }).waitFor();
+
   await running.call("node.kill", { node: "node-2" });
   await inspector.getByText(String(pid), { exact: true }).waitFor({ state: "detached" });
   await inspector.getByText(dataDir, { exact: true }).waitFor();
