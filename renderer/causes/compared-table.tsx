@@ -1,4 +1,5 @@
 /** The numbers that a node has compared. A decisive one has a frame and bold type, beside its colour. */
+import { useLayoutEffect, useState } from "react";
 import type { Key } from "../../shared/ids.ts";
 import { valueLabel } from "../../shared/pictures/story/labels.ts";
 import type { Compared } from "../../shared/trace/decisions/decision.ts";
@@ -15,6 +16,8 @@ import { cx } from "../base/ui/cx.ts";
 import { WholeNames } from "../base/ui/whole-names.tsx";
 import { comparisonAt } from "../../shared/explain/causes/comparison.ts";
 import { useLab } from "../base/store.ts";
+import { labelledTable } from "../../shared/trace/keys/actor-labels.ts";
+import { useSize } from "../base/ui/use-size.ts";
 
 interface Props {
   readonly compared: Compared;
@@ -28,7 +31,8 @@ interface Props {
 const wholeNamesMax = 3;
 
 export function ComparedTable({ compared, about, className, columnsMax = Infinity }: Props) {
-  const { title, columns, rows } = compared;
+  const eventLog = useLab((state) => state.eventLog);
+  const { title, columns, rows } = labelledTable(eventLog, compared);
   const [shown] = useCopies(useSteadyModel(), useShownKeys());
   // A step of Raft names no key.
   const key = about ?? shown?.key;
@@ -100,14 +104,22 @@ export function ComparedTable({ compared, about, className, columnsMax = Infinit
   );
 }
 
-/** The table of an explanation, with what follows from it. */
+/** The table of an explanation, with what follows from it. Columns that do not fit continue below. */
 export function ComparisonView(props: { readonly comparison: Comparison }) {
   const eventLog = useLab((state) => state.eventLog);
   const { at } = useSteadyModel();
   const comparison = comparisonAt(eventLog, props.comparison, at);
+  const [box, size] = useSize<HTMLDivElement>();
+  const basis = JSON.stringify([size?.width, comparison.columns, comparison.rows]);
+  const [fit, setFit] = useState({ basis, columnsMax: comparison.columns.length });
+  const columnsMax = fit.basis === basis ? fit.columnsMax : comparison.columns.length;
+  useLayoutEffect(() => {
+    const { scrollWidth, clientWidth } = box.current!.firstElementChild!;
+    if (scrollWidth > clientWidth && columnsMax > 1) setFit({ basis, columnsMax: columnsMax - 1 });
+  }, [box, basis, columnsMax]);
   return (
-    <div className={styles["comparison"]} data-part="comparison">
-      <ComparedTable compared={comparison} about={comparison.key} />
+    <div ref={box} className={styles["comparison"]} data-part="comparison">
+      <ComparedTable compared={comparison} about={comparison.key} columnsMax={columnsMax} />
       <p>
         <WholeNames text={comparison.conclusion} />
       </p>

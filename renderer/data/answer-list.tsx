@@ -10,6 +10,7 @@ import { ownOperations, requestEventOf, useData } from "./operations.ts";
 import { sendRequest } from "./requests.ts";
 import { Fact } from "../base/ui/event-parts.tsx";
 import { sentBack } from "./memory.ts";
+import { DotLabels } from "../base/ui/dot-labels.tsx";
 
 /** A client's requests with their full answers, the newest first. */
 export function AnswerList({
@@ -82,6 +83,11 @@ function keep({ number, key, answer }: Operation, value: string, node: string): 
   }));
 }
 
+function ContextText({ context }: Pick<DataAnswer, "context">) {
+  const eventLog = useLab((state) => state.eventLog);
+  return contextText(eventLog, context);
+}
+
 /** The values that a read found. Each sibling has a button that ends the conflict with this value. */
 function Found(props: { readonly operation: Operation; readonly answer: DataAnswer; readonly node: string }) {
   const { operation, answer } = props;
@@ -97,7 +103,11 @@ function Found(props: { readonly operation: Operation; readonly answer: DataAnsw
       {answer.values.map(({ value, dot }) => (
         <li key={dot}>
           <span className={styles["value"]}>{value === "" ? "(empty)" : value}</span>
-          {dot !== "" && <span className={styles["dot"]}>written at {dot}</span>}
+          {dot !== "" && (
+            <span className={styles["dot"]}>
+              written at <DotLabels dots={[dot]} />
+            </span>
+          )}
           {isConflict && isLive && (
             <Button onClick={() => keep(operation, value, props.node)}>Keep this one</Button>
           )}
@@ -106,7 +116,7 @@ function Found(props: { readonly operation: Operation; readonly answer: DataAnsw
       {isConflict && (
         <li className={styles["hint"]}>
           Concurrent: neither write had seen the other. Writing with this context (
-          {contextText(answer.context)}) replaces them all.
+          <ContextText context={answer.context} />) replaces them all.
         </li>
       )}
     </ul>
@@ -152,7 +162,9 @@ function Replicas({ answer }: { readonly answer: DataAnswer }) {
       </Fact>
       <Fact name="Coordinator">{answer.coordinator}</Fact>
       <Fact name="Context">
-        <code>{contextText(answer.context)}</code>
+        <code>
+          <ContextText context={answer.context} />
+        </code>
       </Fact>
     </dl>
   );

@@ -5,6 +5,8 @@ import { listed } from "../../shared/text/listed.ts";
 import { linksOf, nodesLabel } from "../../shared/trace/faults/labels.ts";
 import type { Fault } from "../../shared/trace/faults/in-force.ts";
 import type { Shortfall } from "../../shared/shortfall.ts";
+import { actorLabel } from "../../shared/trace/keys/actor-labels.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 
 /** The context that a write is sent with. It decides which versions the write replaces and which stay beside it. */
 export type WriteMode = "coordinator" | "answer" | "read" | "blind";
@@ -111,7 +113,9 @@ export function replicaMarks(answer: DataAnswer): { node: string; mark: ReplicaM
 }
 
 /** {"node-1": 3, "node-2": 1} as "node-1 3, node-2 1". */
-export function contextText(context: Readonly<Record<string, number>>): string {
-  const entries = Object.entries(context).sort(([a], [b]) => a.localeCompare(b, "en", { numeric: true }));
+export function contextText(eventLog: EventLog, context: Readonly<Record<string, number>>): string {
+  const entries = Object.entries(context)
+    .map(([actor, counter]) => [actorLabel(eventLog, actor), counter] as const)
+    .sort(([a], [b]) => a.localeCompare(b, "en", { numeric: true }));
   return entries.length === 0 ? "nothing" : entries.map(([node, counter]) => `${node} ${counter}`).join(", ");
 }

@@ -20,6 +20,7 @@ import { laneName } from "../../shared/trace/imported/sketched.ts";
 import { isTimed } from "../../shared/trace/imported/times.ts";
 import { FailedSign } from "../base/ui/failed-sign.tsx";
 import { withoutExplanation } from "../../shared/trace/proof.ts";
+import { withActorLabels } from "../../shared/trace/keys/actor-labels.ts";
 
 interface EventInspectorProps {
   readonly event: RecordedEvent;
@@ -128,7 +129,11 @@ export function EventDetails(props: EventInspectorProps) {
           <dl className={styles["facts"]}>
             {details.map(([name, value]) => (
               <Fact key={name} name={name}>
-                <code>{shortened(typeof value === "string" ? value : JSON.stringify(value))}</code>
+                <code>
+                  {shortened(
+                    withActorLabels(eventLog, typeof value === "string" ? value : JSON.stringify(value)),
+                  )}
+                </code>
               </Fact>
             ))}
           </dl>

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { consequence, contextText, headline, remedy, replicaMarks } from "../../../renderer/data/answers.ts";
 import type { DataAnswer } from "../../../shared/contract/contract.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 
 const answer: DataAnswer = {
   key: "a",
@@ -36,8 +37,8 @@ describe("an answer in words", () => {
   });
 
   it("writes a context in the order of node numbers", () => {
-    expect(contextText(answer.context)).toBe("node-2 4, node-10 1");
-    expect(contextText({})).toBe("nothing");
+    expect(contextText(new EventLog(), answer.context)).toBe("node-2 4, node-10 1");
+    expect(contextText(new EventLog(), {})).toBe("nothing");
   });
 });
 

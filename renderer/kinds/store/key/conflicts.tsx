@@ -11,6 +11,7 @@ import styles from "./conflicts.module.css";
 import { openKey, openWhy } from "../../../base/chosen-key.ts";
 import { useData } from "../../../data/operations.ts";
 import { showRead } from "../../../data/show-read.ts";
+import { DotLabels } from "../../../base/ui/dot-labels.tsx";
 
 /** Keys with concurrent versions at the time of the cursor, and versions that last-write-wins dropped. */
 export function ConflictAlerts() {
@@ -46,7 +47,7 @@ function Alert(props: {
           {keyName}
         </button>
         <span className={styles["more"]}>
-          {conflict.dots.length} concurrent versions, written at {conflict.dots.join(" and ")}; held by{" "}
+          {conflict.dots.length} concurrent versions, written at <DotLabels dots={conflict.dots} />; held by{" "}
           {conflict.holders.join(", ")}, noticed {agoText(model.at - conflict.at)} ago
         </span>
       </div>
@@ -58,6 +59,22 @@ function Alert(props: {
         </Button>
       )}
     </li>
+  );
+}
+
+export function LossText({ dot, by, value }: Pick<Loss, "dot" | "by" | "value">) {
+  const lost = <DotLabels dots={[dot]} />;
+  return (
+    <>
+      {value === null ? (
+        lost
+      ) : (
+        <>
+          “{value}” ({lost})
+        </>
+      )}{" "}
+      lost to <DotLabels dots={[by]} />
+    </>
   );
 }
 
@@ -77,7 +94,7 @@ function Losses({ losses, now }: { readonly losses: readonly Loss[]; readonly no
               {key}
             </button>
             <button type="button" className={styles["loss"]} onClick={() => selectEvent(event)}>
-              {value === null ? dot : `“${value}” (${dot})`} lost to {by} {agoText(now - at)} ago
+              <LossText dot={dot} by={by} value={value} /> {agoText(now - at)} ago
             </button>
           </li>
         ))}

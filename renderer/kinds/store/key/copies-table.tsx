@@ -18,6 +18,7 @@ import { Sign } from "../../../base/ui/sign.tsx";
 import { TableHead } from "../../../base/ui/table-head.tsx";
 import styles from "./key.module.css";
 import { stampStored } from "../../../../shared/trace/keys/write-stamps.ts";
+import { DotLabels } from "../../../base/ui/dot-labels.tsx";
 
 /** Every replica of the key with its versions. Shows which replicas are owners and which are behind. */
 export function CopiesTable(props: {
@@ -115,7 +116,9 @@ function VersionChip(props: {
     >
       <Sign op={isTombstone ? "delete" : "put"} plain />
       <span className={styles["value"]}>{contentText(write)}</span>
-      <code>{dot}</code>
+      <code>
+        <DotLabels dots={[dot]} />
+      </code>
     </button>
   );
 }

@@ -17,6 +17,8 @@ import styles from "./key.module.css";
 import { useOwners } from "../../../base/use-owners.ts";
 import { Namesake } from "../../../base/ui/namesake.tsx";
 import { StrongCopies } from "./strong-copies.tsx";
+import { LossText } from "./conflicts.tsx";
+import { DotLabels } from "../../../base/ui/dot-labels.tsx";
 
 /** One key on all its replicas, at the moment of the cursor. */
 export function KeyPanel() {
@@ -127,7 +129,7 @@ function Hints({ model, copies }: { readonly model: SessionModel; readonly copie
         {copies.hints.map(({ holder, target, dots, since, event }) => (
           <li key={`${holder} ${target}`}>
             <button type="button" className={styles["link"]} onClick={() => selectEvent(event)}>
-              {holder} keeps {dots.join(" and ")} for {target}
+              {holder} keeps <DotLabels dots={dots} /> for {target}
             </button>{" "}
             <span className={styles["when"]}>for {agoText(model.at - since)}</span>
           </li>
@@ -151,7 +153,7 @@ function Losses({ copies }: { readonly copies: KeyCopies }) {
           return (
             <li key={dot}>
               <button type="button" className={styles["link"]} onClick={() => selectEvent(event)}>
-                {lost === null ? dot : `“${lost}” (${dot})`} lost to {by}
+                <LossText dot={dot} by={by} value={lost} />
               </button>
             </li>
           );

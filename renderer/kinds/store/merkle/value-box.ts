@@ -12,6 +12,7 @@ import { contentOf, type KeyCopies } from "../../../../shared/trace/keys/version
 import { shortName } from "../../../base/nodes.ts";
 import { fitted, textWidth } from "../../../cluster/labels.ts";
 import { recentValues } from "../../../base/shown-key.ts";
+import { dotLabel } from "../../../../shared/trace/keys/actor-labels.ts";
 
 interface Value {
   /** Its dot; empty for words in the place of values. */
@@ -67,7 +68,7 @@ export function comparedIn(
     const newest = dots?.filter((dot) => then.newest.includes(dot));
     return {
       node: diff.pair[side]!,
-      values: valuesOf(dots, now),
+      values: valuesOf(eventLog, dots, now),
       gives: newest?.some((dot) => both[1 - side]?.includes(dot) !== true) === true,
       isSource: ledgerOf(eventLog).changeAfter(key, diff.pair[1 - side]!, at)?.from === diff.pair[side],
       isOutdated: newest?.length === 0,
@@ -87,7 +88,7 @@ export function arrowHeads(
 
 const plain = (text: string): Value[] => [{ id: "", whole: text, text, tone: "value-old" }];
 
-function valuesOf(dots: readonly string[] | null, copies: KeyCopies): Value[] {
+function valuesOf(eventLog: EventLog, dots: readonly string[] | null, copies: KeyCopies): Value[] {
   if (dots === null) return plain("not known");
   if (dots.length === 0) return plain("nothing");
   const toneOf = valueTones(copies);
@@ -96,7 +97,8 @@ function valuesOf(dots: readonly string[] | null, copies: KeyCopies): Value[] {
     .toSorted((a, b) => timeOf(a) - timeOf(b))
     .map((dot) => {
       const write = contentOf(copies, dot);
-      const text = write?.op === "delete" ? "deleted" : valueLabel(write?.value ?? dot, Infinity);
+      const text =
+        write?.op === "delete" ? "deleted" : valueLabel(write?.value ?? dotLabel(eventLog, dot), Infinity);
       return { id: dot, whole: text, text, tone: toneOf(dot) };
     });
 }

@@ -10,6 +10,7 @@ import { eventsOfKey, eventsOfRequest } from "../../../trace/search/subjects.ts"
 import { cutSentence } from "./cuts.ts";
 import { raftMeaning, raftSentence } from "./raft/sentences.ts";
 import { type DetailOf, detailOf, typed } from "../../../events/typed.ts";
+import { actorLabel } from "../../../trace/keys/actor-labels.ts";
 
 /** For a message, it says what the message means. Null for an event that needs no sentence of its own. */
 export const storeSentence = (event: RecordedEvent, eventLog: EventLog): string | null =>
@@ -65,7 +66,7 @@ function localSentence(event: RecordedEvent, eventLog: EventLog): string | null 
     case "cleaned-up":
       return `${node} cleaned up ${keysOf(detail)}: it is not an owner, and all owners have confirmed their replicas.`;
     case "new-actor":
-      return `${node} writes as ${detail.name ?? "a new actor"} for keys where a cleanup may have removed its own earlier writes.`;
+      return `${node} writes as ${actorLabel(eventLog, detail.name ?? "a new actor")} for keys where a cleanup may have removed its own earlier writes.`;
     case "pruned":
       return `${node} pruned ${(detail.nodes ?? []).join(", ")} from its clocks: they left permanently.`;
     case "may-be-lost":

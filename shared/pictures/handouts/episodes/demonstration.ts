@@ -18,6 +18,7 @@ import type { Block, Column } from "./column.ts";
 import { comparedTable } from "./compared-table.ts";
 import { writeIllustration } from "./illustration.ts";
 import { asLine } from "./sections.ts";
+import { labelledTable } from "../../../trace/keys/actor-labels.ts";
 
 /** The type of a slide is then as large as the text of a page. */
 const zoom = 0.75;
@@ -63,7 +64,8 @@ export function writeStep(column: Column, whole: EventLog, chosen: Demonstration
   column.write("title", stepTitle(step));
   const sentence = describeStepDecision(eventLog, step);
   if (sentence !== null) column.write("body", sentence);
-  const compared = decisionsOfStep(eventLog, step).main?.compared;
+  const table = decisionsOfStep(eventLog, step).main?.compared;
+  const compared = table && labelledTable(eventLog, table);
   const values = diagram.story.bands.flatMap((band) => band.values);
   const toneOf = (dot?: string) => values.find(({ id }) => id === dot)?.tone ?? "value-old";
   if (compared !== undefined) column.add(comparedTable(compared, column, toneOf), gap);

@@ -28,6 +28,7 @@ import type { Value } from "../../story/types.ts";
 import { storyOfPart } from "../../part/story.ts";
 import { comparisonAt } from "../../../explain/causes/comparison.ts";
 import type { TimeMs } from "../../../ids.ts";
+import { labelledTable } from "../../../trace/keys/actor-labels.ts";
 
 /** A session, and what its user has chosen of it. */
 export interface Choice {
@@ -173,7 +174,10 @@ function writeComparison(column: Column, inquiry: Inquiry, episode: Episode, acc
   if (account.comparison === undefined) return;
   const drawn = drawnFor.get(account) ?? drawnIn(inquiry, episode, account);
   drawnFor.set(account, drawn);
-  const comparison = comparisonAt(inquiry.eventLog, account.comparison, drawn.to);
+  const comparison = labelledTable(
+    inquiry.eventLog,
+    comparisonAt(inquiry.eventLog, account.comparison, drawn.to),
+  );
   const toneOf = (dot?: string) => drawn.values.find(({ id }) => id === dot)?.tone ?? "value-old";
   column.add(comparedTable(comparison, column, toneOf), tableGap);
   column.write("body", comparison.conclusion);
