@@ -28,7 +28,8 @@ const find = (target: Target, lab: Lab, id: string) =>
   actionsFor(target, lab).find((action) => action.id === id);
 
 /** The lab tells what undoing would do: "Restart node-4" must not read as if a restart were taken back. */
-export const undoTitle = (does: string) => `Undo and ${does.slice(0, 1).toLowerCase()}${does.slice(1)}`;
+export const undoTitle = (does: string) =>
+  `Undo (this will ${does.slice(0, 1).toLowerCase()}${does.slice(1)})`;
 
 /** Takes back the newest action on the cluster. */
 export async function undoInLab(): Promise<void> {

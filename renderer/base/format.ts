@@ -4,7 +4,7 @@ export { duration, elapsed } from "../../shared/text/time.ts";
 export { bytesText } from "../../shared/text/size.ts";
 
 const grouped = new Intl.NumberFormat("en", { useGrouping: true, maximumFractionDigits: 0 });
-export const groupedCount = (count: number) => grouped.format(count).replaceAll(",", "\u202f");
+export const groupedCount = (count: number) => grouped.format(count);
 
 export function plural(count: number, one: string, many = `${one}s`): string {
   return `${groupedCount(count)} ${count === 1 ? one : many}`;

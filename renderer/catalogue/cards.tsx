@@ -74,7 +74,9 @@ export function PathCard(props: {
     <li className={styles["path"]}>
       <h4>{title}</h4>
       <p>{about}</p>
-      <p className={styles["line"]}>Lessons {lessons.map(({ lesson }) => lesson).join(", ")}</p>
+      <p className={styles["line"]}>
+        In this order: lessons {lessons.map(({ lesson }) => lesson).join(", ")}
+      </p>
       <div className={styles["buttons"]}>
         <Button variant="primary" icon={Play} aria-label={`Play ${title}`} onClick={() => play(false)}>
           Play

@@ -18,6 +18,7 @@ import { comparisonAt } from "../../shared/explain/causes/comparison.ts";
 import { useLab } from "../base/store.ts";
 import { labelledTable } from "../../shared/trace/keys/actor-labels.ts";
 import { useSize } from "../base/ui/use-size.ts";
+import { withBriefValues } from "../../shared/events/traced-value.ts";
 
 interface Props {
   readonly compared: Compared;
@@ -121,7 +122,7 @@ export function ComparisonView(props: { readonly comparison: Comparison }) {
     <div ref={box} className={styles["comparison"]} data-part="comparison">
       <ComparedTable compared={comparison} about={comparison.key} columnsMax={columnsMax} />
       <p>
-        <WholeNames text={comparison.conclusion} />
+        <WholeNames text={withBriefValues(comparison.conclusion)} />
       </p>
     </div>
   );

@@ -20,7 +20,7 @@ export function mapCaption(
   zones?: ReadonlyMap<string, string>,
 ): string {
   const faults = links.filter(({ isHighlighted }) => isHighlighted).length;
-  const kind = keys.every(({ isStrong }) => isStrong) ? "strong replicas" : "replicas";
+  const kind = keys.every(({ isStrong }) => isStrong) ? "Raft replicas" : "replicas";
   const isWritten = keys.some(
     ({ copies }) => copies.writes.size + copies.copies.length > 0 || copies.unknownAt?.length,
   );

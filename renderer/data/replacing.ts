@@ -47,7 +47,7 @@ function withoutSession({ key, mode, client, memory, held }: PlannedWrite): stri
   if (mode === "blind") return "It replaces nothing: any existing value becomes its sibling.";
   if (mode === "coordinator") {
     if (held === null) return "It replaces every value that its coordinator finds.";
-    if (held.values.length === 0) return `It replaces nothing: ${held.node} holds no value.`;
+    if (held.values.length === 0) return `Nothing is overwritten: ${held.node} has no value for this key.`;
     return `It replaces ${named(held.values)}, which ${held.node} holds now.`;
   }
   const seen = `${client === null ? "you have" : `${client} has`} ${mode === "read" ? "read" : "seen"}`;

@@ -67,7 +67,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
             ? "Each clock is greater than the other clock in at least one entry."
             : relation === "same"
               ? "Events of the same step share a clock."
-              : "No entry of the earlier clock is greater than in the later clock."}{" "}
+              : "Each entry of the earlier clock is less than or equal to that of the later clock."}{" "}
           {caveat}
         </ClockTable>
       )}

@@ -6,7 +6,7 @@ import { outlineAt } from "../../shared/trace/demonstration/past.ts";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import { useListMoment } from "../actions/waiting.ts";
 import { showsDemonstration, useSteps } from "../base/demonstration.ts";
-import { groupedCount } from "../base/format.ts";
+import { groupedCount, plural } from "../base/format.ts";
 import { showEpisode, usePageEpisodes } from "../base/session/page-episodes.ts";
 import { useOutline } from "../base/session/use-outline.ts";
 import { useLab } from "../base/store.ts";
@@ -15,6 +15,7 @@ import { findRow, rowsAmong, type Unfolding } from "./lines.ts";
 import { OutlineTree } from "./outline-tree.tsx";
 import styles from "./outline.module.css";
 import { foldedIn } from "../../shared/trace/outline/rows.ts";
+import { withBriefValues } from "../../shared/events/traced-value.ts";
 
 const filtered = (filter: Unfolding["filter"]): Unfolding => ({
   filter,
@@ -25,7 +26,7 @@ const filtered = (filter: Unfolding["filter"]): Unfolding => ({
 /** A row of many would be read again with each request. */
 function spoken(rows: readonly OutlineRow[]): string {
   const latest = rows.findLast((row) => foldedIn(row) === undefined && row.status !== "pending");
-  return [latest?.title, latest?.outcome].filter(Boolean).join(": ");
+  return withBriefValues([latest?.title, latest?.outcome].filter(Boolean).join(": "));
 }
 
 /** `isBrief`: it shares the column, so no row is explained. */
@@ -72,8 +73,11 @@ export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
       <PageEpisodes known={at !== null && at <= (allSteps.at(-2)?.until ?? -Infinity) ? rows : null} />
       <OutlineTree key={unfolding.filter} rows={listed} {...{ steps, unfolding, setUnfolding, isBrief }} />
       {unlisted > 0 && (
-        <div className={styles["earlier"]}>
-          Rows not shown from the middle of the session: {groupedCount(unlisted)}
+        <div
+          className={styles["earlier"]}
+          title="Of a long list or group, only the oldest and the newest rows are shown."
+        >
+          {plural(unlisted, "more row is", "more rows are")} not shown
         </div>
       )}
       <div aria-live="polite">

@@ -17,6 +17,7 @@ import styles from "./outline.module.css";
 import { RowDetails, RowExplanation } from "./row-details.tsx";
 import { useScrolling } from "./use-scrolling.ts";
 import { impactSummary } from "../../shared/trace/impact/table.ts";
+import { withBriefValues } from "../../shared/events/traced-value.ts";
 
 interface Props {
   readonly rows: readonly OutlineRow[];
@@ -142,6 +143,7 @@ export function OutlineTree({ rows, steps, unfolding, setUnfolding, isBrief }: P
             {...("row" in line && {
               "aria-expanded": line.isOpen,
               "data-kind": line.row.kind,
+              "data-recovery": line.row.isRecovery,
               "data-status": line.row.status,
               "data-step": numbers.get(line.id),
               "data-later": isLater(line.row) || undefined,
@@ -180,7 +182,7 @@ interface HeadProps {
   readonly number: number | null | undefined;
 }
 
-/** A row of the outline: its time, its title and its outcome. Long texts wrap, so that no value is cut. */
+/** A row of the outline: its time, its title and its outcome. Long texts wrap, and very long values are shortened. */
 const RowHead = memo(({ row, hasDetails, number }: HeadProps) => {
   const { at, title, impact, rows = [] } = row;
   const cost = impact === undefined || hasDetails || number !== undefined ? null : impactSummary(impact);
@@ -194,15 +196,15 @@ const RowHead = memo(({ row, hasDetails, number }: HeadProps) => {
       <span className={styles["words"]}>
         <span className={styles["title"]}>
           {rows.length > 0 && <ChevronRight aria-hidden />}
-          <WholeNames text={title} />
+          <WholeNames text={withBriefValues(title)} />
         </span>{" "}
         {outcome !== undefined && (
           <span
             className={styles["outcome"]}
-            data-long={cost === null && outcome.length > besideTitleMax}
+            data-long={outcome.length > besideTitleMax}
             data-failed={cost !== null || filters.failed(row) || rows.some(filters.failed)}
           >
-            {outcome}
+            <WholeNames text={withBriefValues(outcome)} />
           </span>
         )}
       </span>

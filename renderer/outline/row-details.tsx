@@ -19,6 +19,7 @@ import { ImpactView } from "../base/ui/impact-view.tsx";
 import { tableOfRow } from "../../shared/trace/impact/table.ts";
 import { ConditionsNote } from "../base/conditions-note.tsx";
 import { ComparisonView } from "../causes/compared-table.tsx";
+import { withBriefValues } from "../../shared/events/traced-value.ts";
 
 function Account({ explanation }: { readonly explanation: Explanation }) {
   const { stages, question, answer, comparison } = explanation;
@@ -26,12 +27,12 @@ function Account({ explanation }: { readonly explanation: Explanation }) {
     <>
       {stages === undefined ? (
         <p>
-          <WholeNames text={answer} />
+          <WholeNames text={withBriefValues(answer)} />
         </p>
       ) : (
         <>
           <h3>
-            <WholeNames text={question} />
+            <WholeNames text={withBriefValues(question)} />
           </h3>
           <Stages stages={stages} />
         </>

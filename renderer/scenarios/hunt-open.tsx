@@ -29,7 +29,7 @@ export function HuntOpen({ hunt }: { readonly hunt: HuntState | null }) {
         hint={
           isRunning
             ? "Cancel the running hunt to open another."
-            : "The output folder of a hunt whose shards were merged, or a folder that contains the shards."
+            : "A hunt's output folder. If the hunt was split into shards, give the merged folder or the folder that contains them."
         }
         error={error}
         value={path}

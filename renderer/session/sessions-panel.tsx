@@ -118,7 +118,7 @@ export function SessionsPanel() {
         <Button icon={FolderInput} onClick={() => runCommand("session.import")}>
           Import…
         </Button>
-        {hasFiles && <Button onClick={() => runCommand("import.pattern")}>Import with a pattern…</Button>}
+        {hasFiles && <Button onClick={() => runCommand("import.pattern")}>Import a log with a regex…</Button>}
       </div>
       {sessions !== null && sessions.length > 0 && (
         <table className={styles["table"]}>

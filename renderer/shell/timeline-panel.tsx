@@ -26,7 +26,7 @@ import { showsDemonstration } from "../base/demonstration.ts";
 import { StepRow } from "../waiting/step-bar.tsx";
 
 const axes = ["1", "2", "3"] as const;
-const axisLabels = { "1": "Time", "2": "Events", "3": "Depth" } as const;
+const axisLabels = { "1": "Time", "2": "Event order", "3": "Causal depth" } as const;
 
 const abouts: Readonly<Record<Detail, string>> = {
   story: "Requests, values and faults, and the messages that carried them",

@@ -82,7 +82,7 @@ export const startSnapshot = ({ snapshots, kinds, log }: NodeStorage) =>
 /** Says what a start would have to do. A running node does not read its log, so `records` may show more damage. */
 export function describeReplay(view: NodeStorage, records: readonly RecordView[] = []): string {
   const { node, log, kinds } = view;
-  const start = `A start of ${node}`;
+  const start = `At its next start, ${node}`;
   if (kinds.log === "memory") return `${start} has nothing to replay.`;
   const snapshot = startSnapshot(view);
   const from = Math.max((snapshot?.position ?? 0) + 1, log.first);

@@ -51,13 +51,13 @@ export function LogColumn({
         <h3>Its log, in {placeOfKind(view.kinds.log)}</h3>
         {followed.row !== null && (
           <Toggle
-            label={`Only ${ellipsise(followed.row.key, 24)}`}
+            label={`Only key ${ellipsise(followed.row.key, 24)}`}
             checked={ofKey !== null}
             onChange={(isOn) => useOnlyKey.setState({ isOn })}
           />
         )}
         {ofKey === null ? <PageButtons view={view} records={records} /> : <KeyCount {...ofKey} />}
-        <span className={styles["quiet"]}>clock entry of {view.node}</span>
+        <span className={styles["quiet"]}>{view.node}'s clock counter</span>
       </div>
       <Problem className={styles["problem"]} text={ofKey?.error ?? shown.error} />
       <RecordList {...list} />

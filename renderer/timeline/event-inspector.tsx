@@ -21,6 +21,7 @@ import { isTimed } from "../../shared/trace/imported/times.ts";
 import { FailedSign } from "../base/ui/failed-sign.tsx";
 import { withoutExplanation } from "../../shared/trace/proof.ts";
 import { withActorLabels } from "../../shared/trace/keys/actor-labels.ts";
+import { WholeNames } from "../base/ui/whole-names.tsx";
 
 interface EventInspectorProps {
   readonly event: RecordedEvent;
@@ -62,7 +63,9 @@ export function EventHeader(
           </>
         )}
       </h2>
-      <p>{props.sentence ?? sentenceOf(event, eventLog)}</p>
+      <p>
+        <WholeNames text={props.sentence ?? sentenceOf(event, eventLog)} />
+      </p>
       {mismatch !== null && <p className={styles["warning"]}>{mismatch.sentence}</p>}
     </header>
   );

@@ -32,11 +32,11 @@ export function HiddenRequests() {
   );
   if (hidden === null || hidden.count <= 0) return null;
   const { count, noun, isWhole, isLatest } = hidden;
-  const text = `Hides ${isWhole ? "" : "at least "}${plural(count, noun)}`;
+  const text = `${isWhole ? "" : "At least "}${plural(count, noun)} hidden`;
   return (
     <span className={styles["hidden"]}>
       <span title={text}>{text}</span>
-      <Link onClick={isLatest ? showAll : followAllRequests}>{isLatest ? "Show all" : "Follow"}</Link>
+      <Link onClick={isLatest ? showAll : followAllRequests}>{isLatest ? "Show all" : "Follow latest"}</Link>
     </span>
   );
 }

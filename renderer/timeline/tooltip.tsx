@@ -13,6 +13,7 @@ import { eventUnder, type Hit } from "./navigation/hit.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import { elapsed } from "../base/format.ts";
 import styles from "./timeline.module.css";
+import { WholeNames } from "../base/ui/whole-names.tsx";
 
 interface Hover {
   readonly hit: Hit;
@@ -59,7 +60,9 @@ export function Tooltip({ ref, eventLog, causality, countedOf }: TooltipProps) {
           ))}
         </p>
       )}
-      <p>{sentenceOf(event, eventLog)}</p>
+      <p>
+        <WholeNames text={sentenceOf(event, eventLog)} />
+      </p>
       <dl className={styles["clocks"]}>
         {isTimed(eventLog, event) && (
           <>

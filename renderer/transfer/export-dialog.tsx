@@ -173,7 +173,10 @@ export function ExportDialog(request: ExportRequest) {
         {choices.fields}
       </div>
       {takesEpisodes && offer.format === "html" && (
-        <p>The exported page contains all events. The episodes that you select are listed first.</p>
+        <p>
+          The exported page contains all events. It lists first the episodes (requests, faults and conflicts)
+          that you select.
+        </p>
       )}
       {takesEpisodes && (
         <EpisodeLoader {...wish} format={offer.format} onChange={episode === undefined ? setIds : null} />

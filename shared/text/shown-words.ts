@@ -16,4 +16,5 @@ export const shownMessageWord = (type: string | undefined, word: string): string
 /** The recorded name of the rules that keep anti-entropy and read repair away from a replica. */
 export const keptApartName = "keep the difference";
 
-export const shownRuleName = (name: string): string => (name === keptApartName ? "suppress repair" : name);
+export const shownRuleName = (name: string): string =>
+  name === keptApartName ? "drop repair messages" : name;

@@ -36,7 +36,7 @@ export interface OpenRequest {
 
 /** What such a request still needs. */
 export interface Need {
-  /** For its bar: "waits, 1 of W = 2 copies". */
+  /** For its bar: "waits, 1 of 2 acks (W = 2)". */
   readonly label: string;
   readonly sentence: string;
   /** Among these events are the sends of all messages whose delivery may bring it nearer to its answer. */

@@ -1,6 +1,8 @@
-/** A sentence in which a name such as "node-1" is not broken at its hyphen. */
+const unbroken = /\b(\w{1,16}-\d+\b[′″‴]?|\d[\d.,]* (?:(?:[µm]?s|min|h|[kMGT]?B)\b|%))/;
+
+/** A sentence in which no line ends within a name such as "node-1", or between a number and its unit. */
 export function WholeNames({ text }: { readonly text: string }) {
-  return text.split(/\b(\w{1,16}-\d+)\b/).map((part, index) =>
+  return text.split(unbroken).map((part, index) =>
     index % 2 === 0 ? (
       part
     ) : (

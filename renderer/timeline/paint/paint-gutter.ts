@@ -139,9 +139,9 @@ function paintOpinion(picture: Picture, row: Row): void {
   const of = `of ${counts.alive + counts.suspect + counts.dead}`;
   const text =
     counts.dead > 0
-      ? `${counts.dead} ${of}: dead`
+      ? `${counts.dead} ${of} say dead`
       : counts.suspect > 0
-        ? `${counts.suspect} ${of}: suspect`
+        ? `${counts.suspect} ${of} suspect`
         : counts.alive > 0 && isWhole
           ? "seen alive"
           : "";

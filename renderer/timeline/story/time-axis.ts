@@ -27,7 +27,7 @@ export const originOf = (eventLog: EventLog, { marks }: Story): TimeMs | null =>
 const digitsFor = (spanMs: number): number =>
   spanMs === 0 ? 1 : clamp(Math.ceil(Math.log10(10_000 / spanMs)), 1, 6);
 
-/** The labels stay between the pixels `from` and `to`. */
+/** The line and its labels stay between the pixels `from` and `to`. */
 export function timeAxisOf(scene: Scene, from = 0, to = scene.size.width): Shape[] {
   const { story, picture, size, measure, origin } = scene;
   const [{ px, plot }, { em }, { columns }] = [picture, size, story];
@@ -44,6 +44,8 @@ export function timeAxisOf(scene: Scene, from = 0, to = scene.size.width): Shape
   const tickAt = ({ x, at }: Column, margin: number) =>
     labelAt(px(x), minutesText(at - origin, digits), margin);
 
+  const [start, stop] = [Math.max(plot.left, from), Math.min(plot.right, to)];
+  if (start >= stop) return [];
   // A gap may begin or end out of sight.
   const around = columns.slice(Math.max(0, first - 1), end + 1);
   const breaks = around
@@ -58,7 +60,8 @@ export function timeAxisOf(scene: Scene, from = 0, to = scene.size.width): Shape
     .map(({ ms, left, right }) => {
       const text = `+${duration(Math.round(ms / 1_000) * 1_000)}`;
       return { ...labelAt((left + right) / 2, text, margins.label), isBreak: true, ms };
-    });
+    })
+    .filter(({ x }) => start < x && x < stop);
   const main = tickColumns(story, seen).map((column) => tickAt(column, margins.label));
   const steps = seen.map((column) => ({ ...tickAt(column, margins.step), shiftMax: 0 }));
   const notable = lowerBound(breaks, ({ ms }) => ms >= notableMs);
@@ -77,11 +80,11 @@ export function timeAxisOf(scene: Scene, from = 0, to = scene.size.width): Shape
     ],
     ...look,
   });
-  const stops = [plot.left, ...breaks.map(({ x }) => x).sort((a, b) => a - b), plot.right];
+  const stops = [start, ...breaks.map(({ x }) => x).sort((a, b) => a - b), stop];
   const half = em * 0.16;
   return [
-    ...stops.slice(1).map((stop, index) =>
-      horizontalLine(stops[index]! + (index === 0 ? 0 : half), stop - half, y, {
+    ...stops.slice(1).map((next, index) =>
+      horizontalLine(stops[index]! + (index === 0 ? 0 : half), next - half, y, {
         ...look,
         stroke: "faint",
       }),

@@ -51,5 +51,7 @@ function describeContext(eventLog: EventLog, first: Write, second: Write, areOrd
   const lack = `${subject} did not include ${describeVersion(first)}.`;
   if (areOrdered) return ` But their versions are concurrent: ${lack}`;
   const isOlder = contextSourceOf(eventLog, second, first).kind === "older";
-  return isOlder ? ` Their versions would be concurrent in any order: ${lack}` : "";
+  return isOlder
+    ? ` Even if ${describeVersion(first)} had arrived in time, the versions would be concurrent: ${lack}`
+    : "";
 }

@@ -13,7 +13,7 @@ export function quorumLabel(request: RecordedEvent, reply: RecordedEvent): strin
   const verb = request.op === "get" ? "responded" : "acknowledged";
   // "2 of 2 copies" would hide that the key has further owners.
   if (ok === true && options?.["n"] === answered.length)
-    return `${answered.length} ${verb}, with N = ${answered.length}`;
+    return `${answered.length} ${verb}; the request set N = ${answered.length}`;
   // The key may have got more owners while the request was under way.
   const count = answered.length > owners.length ? answered.length : `${answered.length} of ${owners.length}`;
   // A failed write may have copies whose acknowledgements were lost.

@@ -144,7 +144,7 @@ export interface Bar extends Interval {
   readonly result?: string;
   /** How many replicas had answered when the client was, if that is known: "2 of 3 copies", or "committed". */
   readonly quorum: string | null;
-  /** In delivery by hand, what an open request needs: "waits, 1 of W = 2 copies". */
+  /** In delivery by hand, what an open request needs: "waits, 1 of 2 acks (W = 2)". */
   readonly awaited?: string;
   readonly value: Value | null;
 }

@@ -10,7 +10,7 @@ import { eventsOfRequest } from "../search/subjects.ts";
 import { lifetimesOf } from "../faults/intervals.ts";
 
 interface Awaited {
-  /** "waits, 1 of W = 2 copies" */
+  /** "waits, 1 of 2 acks (W = 2)" */
   readonly label: string;
   readonly sentences: string;
   /** The sends of the waiting messages that may help it. */

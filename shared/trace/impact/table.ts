@@ -121,12 +121,15 @@ function countOf({ during, after, isBrief = false }: FaultImpact): Omit<RequestC
   return { requests: during.requests + after!.requests, failed: during.failed + after!.failed };
 }
 
-/** "19 % failed", for the end of a fault's row. Null when none has. A share of the calm after a brief fault would say little. */
+/** "19 % of requests failed", for the end of a fault's row. Null when none has. A share of the calm after a brief fault would say little. */
 export function impactSummary(impact: FaultImpact): string | null {
   const count = countOf(impact);
   if (impact.recovery?.isRecovered === false) return "not recovered";
   if (count.failed === 0 || isOfExcerpt(impact)) return null;
-  return `${impact.isBrief === true ? withCommas(count.failed) : describeShare(count)} failed`;
+  if (impact.isBrief === true) return `${counted(count.failed, "request")} failed`;
+  return count.requests < percentFrom
+    ? `${count.failed} of ${counted(count.requests, "request")} failed`
+    : `${describePercent(count)} of requests failed`;
 }
 
 /** A node that does not run records no request, and the lab records only its own. Null if none can be missing. */

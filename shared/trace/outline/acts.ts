@@ -37,6 +37,14 @@ const fault = (title: string, more: Pick<Act, "begins" | "ends" | "starts"> = {}
 const replacing = (name: string, isFaulty: boolean) => ({ ends: [name], ...(isFaulty && { begins: name }) });
 const shortened = (sentence: string): string => capitalised(sentence.replace(/^The lab |\.$/g, ""));
 
+/** Whether the act of this event ends faults and begins none. A restart that loses the clock is a fault itself. */
+export const isRecovery = (event: RecordedEvent, { kind, begins, ends }: Act): boolean =>
+  kind === "fault" &&
+  begins === undefined &&
+  ends !== undefined &&
+  !["kill", "pause"].includes(detailOf(event, "zone-fault").act ?? "") &&
+  detailOf(event, "restart").clock !== "lose";
+
 export const downAct = (node: string, how: string): Act =>
   fault(`${node} ${how}`, { begins: `down ${node}`, ends: [`pause ${node}`] });
 

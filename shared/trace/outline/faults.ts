@@ -14,7 +14,7 @@ import { isRequest } from "../clients/requests.ts";
 import { hasEndedProcess } from "../faults/same-command.ts";
 import { justBefore } from "../search/subject.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
-import { type Act, actOf, inScenario, linksTitle, powerCutAct } from "./acts.ts";
+import { type Act, actOf, inScenario, isRecovery, linksTitle, powerCutAct } from "./acts.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 import type { Loads } from "./loads.ts";
 import { reaching, rowOf, type Rows } from "./rows.ts";
@@ -316,9 +316,11 @@ export class Faults {
     else this.add(event, { kind: "fault", title: `${node} restarted`, ends: [`down ${node}`], starts: node });
   }
 
-  #listed(event: RecordedEvent, { kind, title, isChosen }: Act): Listed {
+  #listed(event: RecordedEvent, act: Act): Listed {
+    const { kind, title, isChosen } = act;
     const row = {
       ...rowOf(kind, event, title),
+      ...(isRecovery(event, act) && { isRecovery: true as const }),
       ...(isChosen !== undefined && { chosenAt: isChosen ? event.at : null }),
     };
     // A violation is the end of its story.
@@ -348,8 +350,9 @@ export class Faults {
     const events = replaces ? [event, ...latest.events] : [...latest.events, event];
     const links = isLab(first, "link") ? linksTitle(events) : null;
     const title = isPowerCut ? powerCutAct(fieldOf(event, "node")!).title : links;
-    this.#rows.change(latest.id, (row) => ({
+    this.#rows.change(latest.id, ({ isRecovery: wasRecovery, ...row }) => ({
       ...reaching(row, event.at),
+      ...(wasRecovery && isRecovery(event, act) && { isRecovery: wasRecovery }),
       title: replaces ? act.title : (title ?? row.title),
       events: events.map(({ id }) => id),
     }));

@@ -47,6 +47,8 @@ export interface OutlineRow {
   readonly title: string;
   /** A few words for the end of the row: "ok", "no quorum", "35 failed", or what a read returned. */
   readonly outcome?: string;
+  /** Of a row of the kind "fault" that only ends faults: a heal, a resume or a plain restart. */
+  readonly isRecovery?: true;
   /** Only of a request. */
   readonly status?: RequestStatus;
   /** Only of a row of the kind "repair" that holds others. */

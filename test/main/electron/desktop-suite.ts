@@ -124,7 +124,7 @@ export function desktopSuite<Kind extends Application>(
       await page.getByRole("article", { name: "Selected node node-3" }).waitFor();
       await page.keyboard.press("k");
       await statusInCluster(page, "killed").waitFor();
-      await expect.poll(() => undoOffered(page)).toContain("Undo and restart node-3");
+      await expect.poll(() => undoOffered(page)).toContain("Undo (this will restart node-3)");
       await application.chooseInMenu("undo");
       await statusInCluster(page, "killed").waitFor({ state: "detached" });
     });

@@ -128,7 +128,7 @@ describe("the registry of commands", () => {
       );
     expect(title("node.pause")).toBe("Resume node-2");
     expect(title("node.kill")).toBe("Kill node-2");
-    expect(title("undo")).toBe("Undo and restart node-4");
+    expect(title("undo")).toBe("Undo (this will restart node-4)");
     expect(title("load.toggle")).toBe("Stop the load");
   });
 });

@@ -5,7 +5,7 @@ it("writes sizes, counts and times for people", () => {
   expect(bytesText(12)).toBe("12 B");
   expect(bytesText(340_000)).toBe("340 kB");
   expect(bytesText(1_234_000)).toBe("1.2 MB");
-  expect(groupedCount(1_234_567)).toBe("1\u202f234\u202f567");
+  expect(groupedCount(1_234_567)).toBe("1,234,567");
   expect(plural(1, "event")).toBe("1 event");
   expect(plural(2, "event")).toBe("2 events");
   expect(elapsed(0, 1)).toBe("0.000 s");

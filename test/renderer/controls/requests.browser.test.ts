@@ -33,7 +33,7 @@ it("two clients that have seen the same value make siblings", async () => {
     await page.getByRole("treeitem", { name: new RegExp(`= ${value}.*ok`) }).waitFor();
   };
   await real.button("Write").click();
-  await write("D2", "It replaces nothing: node-1 holds no value.");
+  await write("D2", "Nothing is overwritten: node-1 has no value for this key.");
   await real.button("Read").click();
   await form().getByText("More").click();
   await real.button("Add a client").click();

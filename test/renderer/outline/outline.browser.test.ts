@@ -191,7 +191,7 @@ it("the row of a fault compares the requests before, during and after it", async
   await real.running.call("node.kill", { node: "node-2" });
   await untilLoadGoesOn();
   await real.running.call("load.set", { running: true, opsPerSecond: 20, to: "all" });
-  await row(/node-2 killed.*\d( %)? failed/).waitFor();
+  await row(/node-2 killed.*\d( % of)? requests? failed/).waitFor();
   await real.running.call("node.restart", { node: "node-2" });
   await row("node-2 killed").click();
   const table = row("node-2 killed").locator("table");

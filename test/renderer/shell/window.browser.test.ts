@@ -33,13 +33,13 @@ describe("the window", () => {
     // What a key does depends on what the window knows: the next is pressed when it has heard of the one before.
     await page.keyboard.press("k");
     await statusInCluster(page, "killed").waitFor();
-    await expect.poll(() => undoOffered(page)).toContain("Undo and restart node-3");
+    await expect.poll(() => undoOffered(page)).toContain("Undo (this will restart node-3)");
     expect(await status()).toBe("killed");
     await page.keyboard.press("r");
     await statusInCluster(page, "killed").waitFor({ state: "detached" });
     await expect.poll(status).toBe("running");
     await page.keyboard.press("x");
-    await expect.poll(() => undoOffered(page)).toContain("Undo and heal the partition");
+    await expect.poll(() => undoOffered(page)).toContain("Undo (this will heal the partition)");
     expect(await partition()).toBe("isolate");
     await page.keyboard.press("ControlOrMeta+z");
     await page.getByText("Undone: the partition is healed.", { exact: true }).waitFor();

@@ -29,12 +29,12 @@ describe("a node's storage in words", () => {
 
   it("tells what a start would replay", () => {
     const view = storageOf(segments);
-    expect(describeReplay(view)).toBe("A start of node-1 replays records 1 to 40.");
+    expect(describeReplay(view)).toBe("At its next start, node-1 replays records 1 to 40.");
     const short = withSnapshot(view, 39);
     expect(describeReplay(short, [broken(7)])).toBe(
-      "A start of node-1 loads one snapshot, and replays record 40.",
+      "At its next start, node-1 loads one snapshot, and replays record 40.",
     );
-    expect(describeReplay(view, [broken(7)])).toBe("A start of node-1 will find damage in its log.");
+    expect(describeReplay(view, [broken(7)])).toBe("At its next start, node-1 will find damage in its log.");
     expect(describeReplay(withSnapshot(view, 40))).toContain("nothing to replay");
     expect(describeReplay({ ...short, kinds: { ...view.kinds, snapshots: "memory" } })).toBe(
       describeReplay(view),

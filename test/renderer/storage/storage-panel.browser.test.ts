@@ -58,7 +58,9 @@ describe("the log of a node", () => {
     await button(/^5000 .*, not flushed$/).waitFor();
     await page.getByText(/^1–4000 Snapshot .* 4012$/).waitFor();
     await button(/^4988 .*, durable$/).waitFor();
-    await page.getByText("A start of node-1 loads one snapshot, and replays records 4001 to 5000.").waitFor();
+    await page
+      .getByText("At its next start, node-1 loads one snapshot, and replays records 4001 to 5000.")
+      .waitFor();
   });
 
   it("is walked by keys from record to record, from page to page and from file to file", async () => {

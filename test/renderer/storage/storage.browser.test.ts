@@ -94,14 +94,14 @@ describe("a node's storage in the window", () => {
     await part("Its data").getByRole("row", { name: "cart eggs eggs" }).waitFor();
     await running.call("data.put", { ...cart, key: "drink", value: "tea" });
     await record("drink").waitFor();
-    await storage().getByRole("switch", { name: "Only cart" }).click();
+    await storage().getByRole("switch", { name: "Only key cart" }).click();
     await storage().getByText("2 records", { exact: true }).waitFor();
     expect([await record("cart").count(), await record("drink").count()]).toEqual([2, 0]);
     await chosen("cart = eggs").press("Home");
     await part("Its data").getByRole("row", { name: "cart milk eggs" }).waitFor();
     await page.keyboard.press("End");
     await chosen("cart = eggs").waitFor();
-    await storage().getByRole("switch", { name: "Only cart" }).click();
+    await storage().getByRole("switch", { name: "Only key cart" }).click();
     await record("drink").waitFor();
     await storage()
       .getByRole("button", { name: /in the timeline$/ })
@@ -170,7 +170,7 @@ describe("a node's storage in the window", () => {
     await refusal.getByText(/restore a backup of its data directory/).waitFor();
     await expect.poll(() => status("node-2")).toBe("failed");
     await storage()
-      .getByRole("button", { name: /^Undo and repair log\// })
+      .getByRole("button", { name: /^Undo \(this will repair log\// })
       .click();
     await expect
       .poll(() =>

@@ -42,7 +42,7 @@ it("arranges lanes by mouse and keys, and undoes faults and changes in their ord
   await keyboard.press("Shift+ArrowDown");
   await expect.poll(lanes).toMatchObject({ order: ["node-1", "node-3", "node-2"] });
   await keyboard.press("x");
-  await expect.poll(() => undoOffered(real.page)).toContain("Undo and heal the partition");
+  await expect.poll(() => undoOffered(real.page)).toContain("Undo (this will heal the partition)");
   await keyboard.press("v");
   await expect.poll(lanes).toMatchObject({ hidden: ["node-3"] });
   await keyboard.press("ControlOrMeta+z");

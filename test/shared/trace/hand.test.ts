@@ -63,9 +63,9 @@ describe("an eventual request", () => {
     await choose("duplicate", "REPLICATE", "node-3");
     await choose("deliver", "REPLICATE", "node-2");
     expect(row()).toMatchObject({ status: "pending", outcome: "waits" });
-    expect(bar()).toBe("write eggs: waits, 1 of W = 2 acks");
+    expect(bar()).toBe("write eggs: waits, 1 of 2 acks (W = 2)");
     expect(why()).toMatchInlineSnapshot(
-      `"The message from node-1 to node-3 is held back by hand, and the message from node-2 to node-1 is held back by hand. node-1 has counted 1 of W = 2 acks: its own."`,
+      `"The message from node-1 to node-3 is held back by hand, and the message from node-2 to node-1 is held back by hand. node-1 has counted 1 of 2 acks (W = 2): its own."`,
     );
     await deliver("REPLICATE_ACK");
     await choose("drop", "REPLICATE");
@@ -93,7 +93,7 @@ describe("an eventual request", () => {
     const { act, choose, bar, why, log, row } = await byHand();
     await act("data.put", eggs);
     for (const to of ["node-2", "node-3"]) await choose("drop", "REPLICATE", to);
-    expect(bar()).toBe("write eggs: waits, 1 of W = 2 acks; time must pass");
+    expect(bar()).toBe("write eggs: waits, 1 of 2 acks (W = 2); time must pass");
     await act("hand.passTime", {});
     expect(why()).toMatchInlineSnapshot(
       `"The messages from node-1 to node-2 and node-3 were dropped by hand. Only node-1 responded in time, which was not a quorum. node-1 stored the write anyway, so later reads may see it."`,
@@ -112,8 +112,8 @@ describe("an eventual request", () => {
     expect(bars).toMatchInlineSnapshot(`
       [
         "read: waits, forwarded to node-2",
-        "read: waits, 1 of R = 2 responses",
-        "read: waits, 1 of R = 2 responses",
+        "read: waits, 1 of 2 responses (R = 2)",
+        "read: waits, 1 of 2 responses (R = 2)",
         "read: waits for the result from node-2",
       ]
     `);

@@ -41,7 +41,7 @@ export function StrongCopies(props: { readonly model: SessionModel; readonly key
   return (
     <div className={styles["columns"]}>
       <div className={styles["column"]}>
-        <table className={styles["table"]} aria-label={`Strong replicas of ${keyName}`}>
+        <table className={styles["table"]} aria-label={`Raft replicas of ${keyName}`}>
           <TableHead titles={["Node", "Strong version", "State"]} />
           <tbody>
             {group.members.map((member) => {

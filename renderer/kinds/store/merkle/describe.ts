@@ -59,8 +59,8 @@ function describeContent({ kind, from, to, hashes: count, send }: ExchangeMessag
       return `${from} sends its versions of ${plural(keys, "key")}; ${to} merges them.`;
     case "REPAIRED":
       return keys === 0
-        ? `${from} has merged and stored them.`
-        : `${from} has merged them, and sends back ${plural(keys, "key")} for which it has other versions.`;
+        ? `${from} has merged and stored the versions that it received.`
+        : `${from} has merged the received versions, and sends back ${plural(keys, "key")} for which it has other versions.`;
     case "DECLINE":
       if (detailOf(send, "DECLINE").reason === "durability")
         return `${from} declines: its log is less durable than that of ${to}.`;

@@ -94,7 +94,7 @@ const shortLabels = {
 export function ShortCellLegend() {
   return (
     <ul className={styles["legend"]} aria-label="Legend">
-      <li>Number: term</li>
+      <li>Cells show terms</li>
       {Object.entries(shortLabels).map(([state, text]) => (
         <li key={state}>
           <span className={styles["cell"]} data-state={state} /> {text}

@@ -215,7 +215,7 @@ function describeDots({ topic, hasSampleDots }: RingSubject): string {
 /** What the marks mean that have no label. */
 export function legendOf(subject: RingSubject, { lens, dots }: Scene): string[] {
   return [
-    lens !== null && "Outer arc: the black block, magnified",
+    lens !== null && "Outer arc: zoom on the black segment",
     dots.some(({ move }) => move === null) && `Grey dots: ${describeDots(subject)}`,
   ].filter((line) => line !== false);
 }

@@ -72,8 +72,8 @@ function walkOn(
   const skipped = discs.find((disc) => disc.look === "passed" && disc.skipped === undefined);
   const notes = walkNotes(topic, { radius, discs }, keyTurn, down, unit);
   if (skipped !== undefined) {
-    // With zones, "skipped" is said of the nodes whose zones have their share.
-    const text = topic.zones === undefined ? "skipped" : `${shortName(skipped.node)} again`;
+    // The walk passes a further virtual node of a replica.
+    const text = `${shortName(skipped.node)} again`;
     notes.push({ text, tone: "plain", beside: skipped });
   }
   return { discs, walk: walkOver(steps, keyTurn, turns), notes };

@@ -28,7 +28,7 @@ const voteNoun =
     detailOf(send, "VOTE_REPLY", "PRE_VOTE_REPLY").granted === true ? vote : `${vote} refusal`;
 
 export const storeMessageStyles: Readonly<Record<string, MessageStyle>> = {
-  FORWARD: { role: "write", errand: "forward" },
+  FORWARD: { role: "write", errand: "forward", noun: () => "forwarded request" },
   FORWARD_REPLY: { role: "answer", words: () => "result" },
   REPLICATE: {
     role: "write",

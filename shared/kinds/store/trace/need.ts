@@ -83,7 +83,7 @@ function quorumNeed(eventLog: EventLog, request: OpenRequest, { node, name, op }
   const needed = number(options?.[letter]) ?? detailOf(firstOfLab(eventLog), "cluster")[letter] ?? 0;
   const counted = countedBy(eventLog, request, node, answer);
   if (counted.length < needed) {
-    const share = `${counted.length} of ${letter.toUpperCase()} = ${needed} ${noun}`;
+    const share = `${counted.length} of ${needed} ${noun} (${letter.toUpperCase()} = ${needed})`;
     const who =
       counted.join() === node
         ? ": its own"

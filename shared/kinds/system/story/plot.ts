@@ -46,7 +46,7 @@ const listsIn = memoise((eventLog: EventLog) => {
 export function aboutPlot(eventLog: EventLog, { until, isSampled }: Chosen): string[] {
   const { heartbeats, outcomes } = listsIn(eventLog);
   const count = lowerBound(heartbeats(), ({ at }) => at <= (until ?? Infinity));
-  const grouped = count.toLocaleString("en").replaceAll(",", "\u202f");
+  const grouped = count.toLocaleString("en");
   const hasLoad = outcomes().length > 0;
   return [
     ...(count === 0 ? [] : [`${grouped} ${count === 1 ? "heartbeat" : "heartbeats"} folded`]),

@@ -73,8 +73,8 @@ it("zooms at the pointer, pans, and returns to the present", async () => {
 
   await real.running.call("load.set", { running: true, opsPerSecond: 5 });
   const timeline = real.panel("timeline");
-  await timeline.getByText(/^Hides \d+ other requests$/).waitFor();
-  await timeline.getByRole("button", { name: "Follow", exact: true }).click();
+  await timeline.getByText(/^\d+ other requests hidden$/).waitFor();
+  await timeline.getByRole("button", { name: "Follow latest", exact: true }).click();
   await timeline.getByRole("button", { name: "key cart" }).waitFor({ state: "detached" });
   await timeline.getByRole("button", { name: "Show all" }).click();
   await page.getByRole("radio", { name: "messages", checked: true }).waitFor();

@@ -23,7 +23,7 @@ const lack = "the context of “eggs” did not include “milk”. Now cart hol
 
 it("names an old context as the cause of siblings, in both orders", async () => {
   expect(await compared("cart", true)).toBe(
-    `${held} Their versions would be concurrent in any order: ${lack}`,
+    `${held} Even if “milk” had arrived in time, the versions would be concurrent: ${lack}`,
   );
   expect(await compared("cart", false)).toBe(`${ordered} But their versions are concurrent: ${lack}`);
 });

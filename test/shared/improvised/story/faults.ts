@@ -21,7 +21,8 @@ function claimsOf(fault: DrawnFault): string[] {
   const said = (words: object) => (Object.values(words) as string[]).filter((word) => text.includes(word));
   if (fault.kind === "partition") return fault.cut.map((link) => `cut ${link}`);
   // The rule of "Make these two differ" is shown under another name than it is recorded with.
-  if (fault.kind === "rule") return [text.replace(":", "").replace("suppress repair", "keep the difference")];
+  if (fault.kind === "rule")
+    return [text.replace(":", "").replace("drop repair messages", "keep the difference")];
   if (fault.kind === "down")
     return [
       `down ${fault.node} ${text.replace(/removed|leave failed.*/, "stopped").replace(/ before sending.*/, "")}`,

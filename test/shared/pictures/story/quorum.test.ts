@@ -4,9 +4,9 @@ import { recorded, TraceBuilder } from "../../trace/events.ts";
 
 it.each([
   ["put", {}, "2 of 2 acknowledged"],
-  ["put", { n: 2 }, "2 acknowledged, with N = 2"],
+  ["put", { n: 2 }, "2 acknowledged; the request set N = 2"],
   ["get", {}, "2 of 2 responded"],
-  ["get", { n: 2 }, "2 responded, with N = 2"],
+  ["get", { n: 2 }, "2 responded; the request set N = 2"],
 ] as const)("a %s with the options %j has %s", (op, options, words) => {
   const trace = new TraceBuilder();
   trace.local("A", "request", { op, detail: { replicas: ["A", "B"], options } });

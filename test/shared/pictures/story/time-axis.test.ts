@@ -28,6 +28,8 @@ describe("the time axis", () => {
         const { px, plot } = scene.picture;
         const shapes = timeAxisOf(scene, 150, 900);
         const lines = shapes.flatMap((shape) => (shape.kind === "path" ? [shape.points] : []));
+        // The links of the foot stand outside these pixels. A break mark is a few pixels wide.
+        expect(lines.flat().filter(([x]) => x < 145 || x > 905)).toEqual([]);
         const ticks = lines.filter(([a, b]) => a![0] === b![0]).map(([a]) => a![0]);
         const slashes = lines.filter(([a, b]) => a![0] !== b![0] && a![1] !== b![1]).map(([a]) => a![0]);
         const labels = textsIn(shapes)
@@ -51,6 +53,7 @@ describe("the time axis", () => {
           const before = story.columns[index]!;
           const [left, right, ms] = [px(before.x), px(after.x), after.at - before.at];
           if (left < plot.left || right > plot.right) continue;
+          if ((left + right) / 2 <= 150 || (left + right) / 2 >= 900) continue;
           expect(slashes.filter((x) => left < x && x < right)).toHaveLength(ms > 1_500 ? 2 : 0);
           const text = labelAt((left + right) / 2)?.text;
           if (ms <= 1_500 || text?.startsWith("+") !== true) continue;

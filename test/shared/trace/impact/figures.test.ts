@@ -334,8 +334,8 @@ it("counts what follows a fault that is over at once", async () => {
   expect(impactsIn(lab.recorded()).map((each) => [impactTable(each).headline, impactSummary(each)])).toEqual([
     ["No request failed after this fault.", null],
     ["No request failed after this fault.", null],
-    ["1 of 1 request failed during this fault.", "1 of 1 failed"],
-    ["1 of 1 request failed after this fault.", "1 failed"],
+    ["1 of 1 request failed during this fault.", "1 of 1 request failed"],
+    ["1 of 1 request failed after this fault.", "1 request failed"],
   ]);
 });
 

@@ -242,3 +242,27 @@ it("counts the hints that a start lists as copies, and no others", async () => {
   expect(linesOf(listing({ heldHints: [], moreHints: 2 }))).not.toContain(lost);
   expect(linesOf(listing({ heldHints: [] }))).toContain(lost);
 });
+
+it("marks the rows that only end faults as recoveries", async () => {
+  const { lab } = await started();
+  const node = "node-2";
+  const acts = [
+    () => lab.call("partition.make", { kind: "isolate", node: "node-1" }),
+    () => lab.call("partition.make", { kind: "isolate", node: "node-3" }),
+    () => lab.call("partition.heal", { all: true }),
+    () => lab.call("node.pause", { node }),
+    () => lab.call("node.resume", { node }),
+    () => lab.call("node.kill", { node }),
+    () => lab.call("node.restart", { node }),
+    () => lab.call("node.kill", { node }),
+    () => lab.call("node.wipe", { node }),
+    () => lab.call("node.restart", { node, clock: "lose" }),
+  ];
+  for (const act of acts) await act().then(() => lab.pass(1_000));
+  const recoveries = outlineOf(EventLog.of(lab.recorded())).rows.filter(({ isRecovery }) => isRecovery);
+  expect(recoveries.map(({ title }) => title)).toEqual([
+    "Network healed",
+    "node-2 resumed",
+    "node-2 restarted",
+  ]);
+});

@@ -52,7 +52,7 @@ function covers({ writes, at }: Scene, newer: VersionNumbers, older: VersionNumb
 /** What a reader must know to read this table of `count` versions. */
 function notesOn({ writes, at }: Scene, { rows }: Compared, count: number): string[] {
   const notation = writes.needsDotsAt(at) ? "dots and contexts" : "vectors";
-  const raw = `The recording cannot count the writes of this key, so the ${notation} have the nodes' raw counters, which count all events of a node.`;
+  const raw = `These ${notation} show raw counters: each counts all events of its node, not only the writes of this key.`;
   return [
     ...(rows.length < count ? [`The table shows the last ${rows.length} of ${count} versions.`] : []),
     ...(writes.isCountedAt(at) ? [] : [raw]),

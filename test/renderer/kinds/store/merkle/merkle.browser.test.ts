@@ -23,7 +23,7 @@ describe("the Merkle diff", () => {
       .waitFor();
     await view().getByText("1: milk").waitFor();
     await view().getByText("2: bread").waitFor();
-    await page.getByText("rule: suppress repair").first().waitFor();
+    await page.getByText("rule: drop repair messages").first().waitFor();
     await axe.look("a difference", '[data-part="merkle"]');
     await button("Compare and repair").and(page.locator(":focus")).waitFor();
     await page.keyboard.press("Enter");

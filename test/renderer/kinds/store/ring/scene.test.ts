@@ -141,7 +141,7 @@ describe("the picture of the ring", () => {
     const subject = { ...walking(numbered(5, 150), "cart", 3), dots: [1, 2] };
     const scene = sceneOf(subject, large, true);
     expect(legendOf(subject, scene)).toEqual([
-      "Outer arc: the black block, magnified",
+      "Outer arc: zoom on the black segment",
       "Grey dots: other keys",
     ]);
     expect(legendOf({ ...subject, hasSampleDots: true }, scene)).toContain("Grey dots: sample keys");
