@@ -298,7 +298,8 @@ export class Cluster implements LabCluster {
     this.network.recordLinks();
     const { partition } = this.network;
     if (partition !== null) this.recorder.lab("partition", partition);
-    if (this.#beat !== null && this.tempo.pace === "slow") this.recorder.lab("pace", { pace: "slow" });
+    if (this.#beat !== null && this.tempo.pace === "slow")
+      this.recorder.lab("pace", { pace: "slow", restored: true });
     if (this.hand?.isOn === true) this.recorder.lab("hand-mode", { on: true });
     if (this.tempo.load.running) this.recorder.lab("load", loadEvent(this.tempo.load));
     if (this.tempo.capacity !== null) this.recorder.lab("capacity", { ...this.tempo.capacity });

@@ -486,8 +486,11 @@ export const labEvents = {
    * lab was late. Recorded at most once a second, and when the load ends.
    */
   "load-skipped": { count: number },
-  /** Messages travel slowly from now on ("slow"), or as fast as they can ("real"). A session begins at real speed. */
-  pace: { pace: text },
+  /**
+   * Messages travel slowly from now on ("slow"), or as fast as they can ("real"). A session begins at real speed.
+   * `restored`: nobody switched. The lab has carried the pace over from an earlier session.
+   */
+  pace: { pace: text, restored: optional(boolean) },
   /** The nodes' timers stand still from now on, and messages wait. Without `on`, they go by themselves again. */
   "hand-mode": { on: boolean },
   /**

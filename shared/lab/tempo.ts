@@ -71,11 +71,11 @@ export class Tempo {
   }
 
   /** Changes the pace, and the load with it if that is the usual one. Resolves when every node follows the new pace. */
-  async setPace(pace: Pace): Promise<void> {
+  async setPace(pace: Pace, origin: { readonly restored?: true } = {}): Promise<void> {
     const isUsual = this.load.opsPerSecond === usualLoad[this.#pace];
     this.#pace = pace;
     if (isUsual) this.setLoad({ ...this.load, opsPerSecond: usualLoad[pace] });
-    await this.#keepPace();
+    await this.#keepPace(origin);
   }
 
   skipRepairs(isSkipped: boolean): Promise<void> {
@@ -87,8 +87,8 @@ export class Tempo {
     this.#load.close();
   }
 
-  #keepPace(): Promise<void> {
-    this.#options.recorder.lab("pace", { pace: this.#pace });
+  #keepPace(origin: { readonly restored?: true } = {}): Promise<void> {
+    this.#options.recorder.lab("pace", { pace: this.#pace, ...origin });
     return this.#options.pacer.set(this.#pace);
   }
 }

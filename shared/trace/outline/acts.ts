@@ -192,6 +192,7 @@ function otherAct(event: RecordedEvent, node: string): Act | null {
     case "note":
       return { kind: "note", title: detail.text ?? "A note" };
     case "pace":
+      if (detail.restored === true) return null;
       return { kind: "note", title: `Switched to ${detail.pace === "slow" ? "slow motion" : "real speed"}` };
     case "capacity":
       return { kind: "note", title: capitalised(describeCapacity(capacityIn(detail))) };

@@ -124,7 +124,8 @@ export class Repeater {
 
   async #perform({ action, request, partition, pace, isOvertaken }: Act): Promise<void> {
     const [cluster, hand] = [this.#cluster, this.#hand];
-    if (pace !== undefined && pace !== cluster.tempo.pace) await cluster.tempo.setPace(pace);
+    if (pace !== undefined && pace !== cluster.tempo.pace)
+      await cluster.tempo.setPace(pace, { restored: true });
     const perform =
       partition === undefined
         ? performerOf(action, this.#repetition.cluster.kind)

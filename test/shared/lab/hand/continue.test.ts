@@ -5,6 +5,8 @@ import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { detailOf } from "../../../../shared/events/typed.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
+import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { codeBlocks, guideText } from "../../../docs/guides/guide.ts";
 import { sweepSeeds } from "../../../sweep.ts";
 import { playContinued, titlesIn } from "./continued.ts";
@@ -64,6 +66,19 @@ it("takes the other way, goes back again, and can be saved", async () => {
   expect(await titlesIn(lab)).toEqual(titles);
   await lab.call("hand.continue", { step: 0 });
   expect([await titlesIn(lab), await by.waiting()]).toEqual([[], []]);
+});
+
+it("adds no row for the slow motion that it restores", async () => {
+  const lab = simulatedLab();
+  const by = new Instructor(lab);
+  const rows = async () => outlineOf(EventLog.of(await lab.recorded())).rows.map(({ title }) => title);
+  await lab.call("cluster.new", { nodes: 3, load: 0 });
+  await lab.call("data.put", { node: "node-1", key: "cart", value: "bread", w: 3 });
+  await lab.call("hand.set", { on: true });
+  await by.put(1, "milk");
+  const first = await rows();
+  await lab.call("hand.continue", {});
+  expect([await rows(), lab.state().pace]).toEqual([first, "slow"]);
 });
 
 it("repeats a long wait among replicas that differ, and repairs them afterwards", async () => {
