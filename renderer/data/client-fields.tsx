@@ -1,5 +1,4 @@
 /** The fields of the form that are about its client: who asks, and what a write replaces. */
-import type { MouseEvent } from "react";
 import { asKey, asNodeId } from "../../shared/ids.ts";
 import { clientRowsMax } from "../../shared/pictures/story/clients.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
@@ -14,23 +13,14 @@ import styles from "./data-form.module.css";
 import { chooseConsistency, consistencyOf, memoryOf, useData } from "./operations.ts";
 import { describeReplacing, type PlannedWrite } from "./replacing.ts";
 import { strategyOf } from "./key-kind.ts";
-
-function focusField({ form }: HTMLButtonElement | HTMLInputElement): void {
-  const field = form?.querySelector<HTMLInputElement>("[data-focus]");
-  field?.focus();
-  field?.select();
-}
-
-/** After a click on an option, one can type at once. The arrow keys click too, but their `detail` is 0. */
-export function returnToField({ target, detail }: MouseEvent): void {
-  if (detail > 0 && target instanceof HTMLInputElement && target.type === "radio") focusField(target);
-}
+import { focusField } from "./typing.ts";
 
 export function AddClient({ onAdd }: { readonly onAdd: () => void }) {
   return (
     <Button
       onClick={({ currentTarget }) => {
-        focusField(currentTarget);
+        // The button moves or disappears.
+        focusField(currentTarget.form!);
         onAdd();
       }}
     >

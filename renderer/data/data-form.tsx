@@ -36,7 +36,8 @@ import { type FormName, formOf, sendRequest } from "./requests.ts";
 import { useKeyPast } from "../base/use-key-past.ts";
 import { contextFor } from "./memory.ts";
 import { addClient } from "./clients.ts";
-import { AddClient, ClientPicker, ConsistencyPicker, Replacing, returnToField } from "./client-fields.tsx";
+import { AddClient, ClientPicker, ConsistencyPicker, Replacing } from "./client-fields.tsx";
+import { keepTyping } from "./typing.ts";
 
 export function DataForm({ form }: { readonly form: FormName }) {
   useSteadyModel(250);
@@ -77,7 +78,7 @@ export function DataForm({ form }: { readonly form: FormName }) {
   return (
     <Form
       className={styles["form"]}
-      onClick={isWide ? returnToField : undefined}
+      ref={keepTyping}
       data-wide={isWide || undefined}
       onSubmit={() => isReady && sendRequest(form, node, key, () => (isWrite ? { value, ...context() } : {}))}
     >

@@ -1,7 +1,7 @@
 /** Opens the forms Write and Read, and sends their requests. */
 import type { DataOperation } from "../../shared/node/types.ts";
 import type { WindowCommand } from "../base/commands.ts";
-import { followRequest } from "../base/subject.ts";
+import { followRequest, subjectOf } from "../base/subject.ts";
 import { refusalOf } from "../base/joined.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
@@ -20,12 +20,21 @@ const eventsLagMs = 600;
 export type FormName = "put" | "get";
 export const formOf = (op: DataOperation): FormName => (op === "get" ? "get" : "put");
 
-/** The form has the given key, or else the selected one, or else the one from before. */
+/** The selected key, or else the one that the views show, or else the one from before. */
+function offeredKey(): string {
+  const [state, { key, operations }] = [labStore.getState(), useData.getState()];
+  const { selection, subject, eventLog } = state;
+  if (selection?.kind === "key") return selection.key;
+  // The views follow the user's last request only when a node has taken it. One to a paused node is often sent again.
+  const [last] = operations;
+  const isAhead =
+    last !== undefined && (last.answer === null || requestEventOf(eventLog, last) === undefined);
+  return isAhead && selection === null && subject === null ? key : (subjectOf(state).key ?? key);
+}
+
 export function openRequest(form: FormName, key?: string): void {
-  const { selection, openPlace } = labStore.getState();
-  openPlace("lab");
-  const wanted = key ?? (selection?.kind === "key" ? selection.key : useData.getState().key);
-  useData.setState({ open: form, key: wanted });
+  labStore.getState().openPlace("lab");
+  useData.setState({ open: form, key: key ?? offeredKey() });
 }
 
 export const closeRequest = (): void => useData.setState({ open: null });

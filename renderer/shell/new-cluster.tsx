@@ -17,11 +17,8 @@ import { describePlanned } from "../../shared/trace/conditions.ts";
 import type { Detail } from "../../shared/events/event.ts";
 import { isAble } from "../../shared/node/features.ts";
 
-/** The storage settings of the present nodes, as a start for the form. */
-function storageOf(lab: LabState | null): StorageForm {
-  const [node] = lab?.nodes ?? [];
-  return { ...(node?.storage ?? storageDefaults), clockStore: node?.clockStore ?? "sqlite" };
-}
+/** Not those of the present nodes, because a closed section would hide them. */
+const usualStorage: StorageForm = { ...storageDefaults, clockStore: "sqlite" };
 
 const storageParams = ({ clockStore, ...storage }: StorageForm) => ({ clockStore, storage });
 
@@ -123,7 +120,7 @@ export function NewCluster() {
   const kind = kinds.find(({ name }) => name === chosen);
   const hasStorage =
     !isSite && (kind?.features ?? present.features ?? defaultCluster.features).includes("storage");
-  const [storage, setStorage] = useState<StorageForm>(() => storageOf(lab));
+  const [storage, setStorage] = useState(usualStorage);
   const [busy, setBusy] = useState(false);
   const [before] = useState(lab?.cluster.name);
   const [isFirst] = useState(() => lacksCluster(labStore.getState()));

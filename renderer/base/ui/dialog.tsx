@@ -17,7 +17,7 @@ export function Dialog(props: {
   readonly title: string;
   readonly onClose: () => void;
   readonly children: ReactNode;
-  /** The buttons, with the main one last. */
+  /** The buttons, with the main one last. They stay in view while the content scrolls. */
   readonly actions?: ReactNode;
   readonly size?: "small" | "large";
   /** True when the content has its own heading, such as a search field. The title is then only for screen readers. */

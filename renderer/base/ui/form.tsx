@@ -1,7 +1,6 @@
 import { ChevronDown, ChevronRight } from "lucide-react";
-import { type ComponentProps, type ReactNode, useState } from "react";
+import { type ComponentProps, type ReactNode, useId, useState } from "react";
 import { Button } from "./button.tsx";
-import styles from "./dialog.module.css";
 import { Dialog } from "./dialog.tsx";
 import { WithCode } from "./with-code.tsx";
 
@@ -32,18 +31,21 @@ export function FormDialog(props: {
   readonly children: ReactNode;
 }) {
   const { title, size = "small", onClose, onSubmit } = props;
+  const id = useId();
+  const actions = (
+    <>
+      {props.beforeCancel}
+      <Button onClick={onClose}>Cancel</Button>
+      {props.beforeSubmit}
+      <Button variant="primary" type="submit" form={id} disabled={onSubmit === null}>
+        {props.submitLabel}
+      </Button>
+    </>
+  );
   return (
-    <Dialog title={title} size={size} onClose={onClose}>
-      <Form className={props.className} onSubmit={() => onSubmit?.()}>
+    <Dialog title={title} size={size} onClose={onClose} actions={actions}>
+      <Form id={id} className={props.className} onSubmit={() => onSubmit?.()}>
         {props.children}
-        <div className={styles["buttons"]}>
-          {props.beforeCancel}
-          <Button onClick={onClose}>Cancel</Button>
-          {props.beforeSubmit}
-          <Button variant="primary" type="submit" disabled={onSubmit === null}>
-            {props.submitLabel}
-          </Button>
-        </div>
       </Form>
     </Dialog>
   );
@@ -63,11 +65,16 @@ export function Disclosure({ title, children }: { readonly title: string; readon
   );
 }
 
+/** A dialog can be submitted while the end of its form is scrolled out of view. */
+function reveal(problem: HTMLElement | null): void {
+  if (problem?.closest("dialog")) problem.scrollIntoView({ block: "nearest" });
+}
+
 /** Says what went wrong, if anything did. */
 export function Problem({ text, ...rest }: ComponentProps<"p"> & { readonly text: string | null }) {
   return (
     text !== null && (
-      <p role="alert" {...rest}>
+      <p ref={reveal} role="alert" {...rest}>
         <WithCode text={text} />
       </p>
     )

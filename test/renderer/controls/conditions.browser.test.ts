@@ -20,9 +20,7 @@ it("states them in the bar, the form, the statistics and the list of recordings"
   await bar.getByText("sync off · hints off").waitFor();
 
   await command(page, "New cluster…");
-  await page
-    .getByText("Starts with: slow motion · N 3, R 1, W 2 · sync off · hints off", { exact: true })
-    .waitFor();
+  await page.getByText("Starts with: slow motion · N 3, R 1, W 2", { exact: true }).waitFor();
   await page.keyboard.press("Escape");
 
   await running.call("data.put", { node: "node-1", key: "cart", value: "tea" });

@@ -33,7 +33,11 @@ export function useStoreForms({ lab: running, nodes }: Chosen): { store: KindFor
     r: String(lab?.cluster.r ?? 2),
     w: String(lab?.cluster.w ?? 2),
   });
-  const [replication, setReplication] = useState(() => formOf(lab?.cluster.replication ?? {}));
+  const [replication, setReplication] = useState(() => {
+    // The other settings are in a closed section, so they begin with their defaults.
+    const { consistency, voters } = formOf(lab?.cluster.replication ?? {});
+    return { ...formOf({}), consistency, voters };
+  });
   const numbers = { n: Number(quorum.n), r: Number(quorum.r), w: Number(quorum.w) };
   const zones = useZoneForm(lab?.cluster, nodes);
   const store: KindForm = {
