@@ -1,24 +1,20 @@
 /** The clicks of the experiment in docs/guides/break-and-measure.md, for its test and its pictures. */
 import type { Locator, Page } from "playwright-core";
+import { click, inToolbar, partition } from "../guides/reader.ts";
 import { loadMenu, outlineRow } from "../shell/ways.ts";
-
-const click = (within: Page | Locator, name: string): Promise<void> =>
-  within.getByRole("button", { name, exact: true }).click();
 
 export const settingsForm = (page: Page): Locator => page.getByRole("dialog", { name: "Try other settings" });
 export const settingsTable = (page: Page): Locator => page.getByRole("main", { name: "Other settings" });
 
 /** As far as the fault table. `wait` stands for the seconds that the reader lets pass before, during and after the cut. */
 export async function cutUnderLoad(page: Page, wait: (isCut: boolean) => Promise<unknown>): Promise<void> {
-  const bar = page.getByRole("region", { name: "Lab controls" });
-  await click(bar, "Real speed");
+  await inToolbar(page, "Real speed");
   await loadMenu(page).click();
   await page.getByRole("menu").getByText("20", { exact: true }).click();
   await wait(false);
-  await click(bar, "Partition");
-  await click(page, "Cut off nodes 4, 5");
+  await partition(page);
   await wait(true);
-  await click(bar, "Heal");
+  await inToolbar(page, "Heal");
   await wait(false);
   await loadMenu(page).click();
   await page.getByRole("menuitem", { name: "Stop the load" }).click();

@@ -1,21 +1,17 @@
 /** Where typing goes, what a form begins with, and whether its main button is in view. */
 import type { Locator } from "playwright-core";
 import { expect, it } from "vitest";
+import { pick } from "../guides/reader.ts";
 import { useSimulatedWindow } from "../shell/real-window.ts";
 import { outlineRow } from "../shell/ways.ts";
 
 const real = useSimulatedWindow(3, { width: 1024, height: 600 });
 const form = () => real.page.getByRole("dialog");
 const field = (name: string) => form().getByLabel(name, { exact: true });
+const radio = (name: string) => () => form().getByRole("radio", { name }).click();
 
 it("types into the value after each other control of Write, and offers the key that is shown", async () => {
   const { page, running } = real;
-  const radio = (name: string) => () => form().getByRole("radio", { name }).click();
-  const pick = (name: string, option: string) => async () => {
-    await form().getByRole("combobox", { name, exact: true }).click();
-    await page.keyboard.type(option);
-    await page.keyboard.press("Enter");
-  };
   const uses: Record<string, () => Promise<void>> = {
     node: radio("node-2"),
     "same node": radio("node-2"),
@@ -24,7 +20,7 @@ it("types into the value after each other control of Write, and offers the key t
     edge: () => form().click({ position: { x: 4, y: 40 } }),
     arrow: () => form().getByRole("radio", { name: "node-2" }).press("ArrowRight"),
     fold: () => form().getByText("More").click(),
-    list: pick("Consistency", "strong"),
+    list: () => pick(form().getByRole("combobox", { name: "Consistency" }), "strong"),
     condition: radio("If absent"),
     client: () => real.button("Add a client").click(),
     consistency: radio("eventual"),

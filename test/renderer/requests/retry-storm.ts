@@ -1,9 +1,7 @@
 /** The clicks of the retry storm in docs/guides/break-and-measure.md, for its test and its pictures. */
 import type { Page } from "playwright-core";
+import { inToolbar, onNode, typeOver } from "../guides/reader.ts";
 import { loadMenu, outlineRow } from "../shell/ways.ts";
-
-const click = (page: Page, name: string): Promise<void> =>
-  page.getByRole("region", { name: "Lab controls" }).getByRole("button", { name, exact: true }).click();
 
 export async function openFromLoadMenu(page: Page, name: string): Promise<void> {
   await loadMenu(page).click();
@@ -16,21 +14,18 @@ export async function causeRetryStorm(
   wait: (phase: "before" | "during" | "after") => Promise<unknown>,
 ): Promise<void> {
   const form = page.getByRole("dialog");
-  await click(page, "Real speed");
+  await inToolbar(page, "Real speed");
   await openFromLoadMenu(page, "Node capacity…");
   await form.getByRole("button", { name: "Apply" }).click();
   await form.waitFor({ state: "detached" });
   await openFromLoadMenu(page, "Custom…");
-  await form.getByLabel("Requests a second").fill("60");
+  await typeOver(form.getByLabel("Requests a second"), "60");
   await page.keyboard.press("Enter");
   await form.waitFor({ state: "detached" });
   await wait("before");
-  for (const node of ["node-4", "node-5"]) {
-    await click(page, "Pause");
-    await page.getByRole("menuitem", { name: node }).click();
-  }
+  for (const node of [4, 5]) await onNode(page, "Pause", node);
   await wait("during");
-  for (const node of ["node-4", "node-5"]) await click(page, `End: ${node} paused`);
+  for (const node of ["node-4", "node-5"]) await inToolbar(page, `End: ${node} paused`);
   await wait("after");
   await loadMenu(page).click();
   await page.getByRole("menuitem", { name: "Stop the load" }).click();

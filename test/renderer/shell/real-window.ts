@@ -34,7 +34,7 @@ interface Size {
   readonly height: number;
 }
 
-export interface LabChoice extends Pick<LabOptions, "storage"> {
+export interface LabChoice extends Pick<LabOptions, "storage" | "pace"> {
   /** A system file. Without one, the nodes are the store's. */
   readonly system?: string;
   /** False spares the lab and the palette the list of all lessons. */

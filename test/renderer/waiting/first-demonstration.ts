@@ -1,6 +1,8 @@
 /** The clicks of the demonstration in docs/guides/teach-causality.md, for its test and its pictures. */
 import type { Page } from "playwright-core";
-import { atStep, choice, enterByHand, goBack, holdingsOf, sendWrite } from "./ways.ts";
+import { write, written } from "../guides/reader.ts";
+import { pictureOf } from "../timeline/story/by-hand.ts";
+import { atStep, choice, enterByHand, goBack, holdingsOf } from "./ways.ts";
 
 const milkForThird = "write node-1 → node-3";
 
@@ -12,17 +14,17 @@ async function deliverAll(page: Page): Promise<void> {
 
 /** Goes as far as the question to the class. */
 export async function beginFirstDemonstration(page: Page): Promise<void> {
-  const row = (name: RegExp) => page.getByRole("treeitem", { name });
-  await sendWrite(page, "node-1", "bread");
-  await row(/cart = bread.*ok/).waitFor();
+  await write(page, "bread", { node: 1 });
+  await written(page, "bread");
+  await pictureOf(page).getByText("in flight").first().waitFor({ state: "detached" });
   await enterByHand(page);
   for (const node of ["node-2", "node-3"]) await holdingsOf(page, node).getByText("bread").waitFor();
 
-  await sendWrite(page, "node-1", "milk");
+  await write(page, "milk");
   await choice(page, "Deliver", "write node-1 → node-2").click();
   await choice(page, "Deliver", "ack node-2 → node-1").click();
-  await row(/cart = milk.*ok/).waitFor();
-  await sendWrite(page, "node-3", "eggs", "It replaces “bread”, which node-3 holds now.");
+  await written(page, "milk");
+  await write(page, "eggs", { node: 3, told: "It replaces “bread”, which node-3 holds now." });
   await choice(page, "Deliver", "write node-3 → node-2").waitFor();
   await atStep(page, 5, 5);
 }
@@ -45,7 +47,7 @@ export async function swapTheSteps(page: Page): Promise<void> {
   await choice(page, "Deliver", milkForThird).click();
   await atStep(page, 5, 5);
   await holdingsOf(page, "node-3").getByText("milk").waitFor();
-  await sendWrite(page, "node-3", "eggs", "It replaces “milk”, which node-3 holds now.");
+  await write(page, "eggs", { node: 3, told: "It replaces “milk”, which node-3 holds now." });
   await atStep(page, 6, 6);
   await deliverAll(page);
 }

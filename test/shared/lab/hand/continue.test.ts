@@ -71,14 +71,14 @@ it("takes the other way, goes back again, and can be saved", async () => {
 it("adds no row for the slow motion that it restores", async () => {
   const lab = simulatedLab();
   const by = new Instructor(lab);
-  const rows = async () => outlineOf(EventLog.of(await lab.recorded())).rows.map(({ title }) => title);
+  const rows = () => outlineOf(EventLog.of(lab.recorded())).rows.map(({ title }) => title);
   await lab.call("cluster.new", { nodes: 3, load: 0 });
   await lab.call("data.put", { node: "node-1", key: "cart", value: "bread", w: 3 });
   await lab.call("hand.set", { on: true });
   await by.put(1, "milk");
-  const first = await rows();
+  const first = rows();
   await lab.call("hand.continue", {});
-  expect([await rows(), lab.state().pace]).toEqual([first, "slow"]);
+  expect([rows(), lab.state().pace]).toEqual([first, "slow"]);
 });
 
 it("repeats a long wait among replicas that differ, and repairs them afterwards", async () => {

@@ -1,0 +1,206 @@
+/** docs/guides/break-and-measure.md, step by step. Where the reader waits for seconds, the test waits for requests. */
+import type { Locator } from "playwright-core";
+import { expect, it } from "vitest";
+import {
+  cutUnderLoad,
+  openSettings,
+  settingsForm,
+  settingsTable,
+  simulateSettings,
+} from "../compare/first-experiment.ts";
+import { causeRetryStorm, openFromLoadMenu } from "../requests/retry-storm.ts";
+import { Axe } from "../shell/axe.ts";
+import { useRealWindow } from "../shell/real-window.ts";
+import { outlineRow, viewTab } from "../shell/ways.ts";
+import { pictureOf } from "../timeline/story/by-hand.ts";
+import {
+  click,
+  exportedPages,
+  newCluster,
+  onNode,
+  openExport,
+  savedBy,
+  savedScenario,
+  stored,
+  typeOver,
+  write,
+  written,
+} from "./reader.ts";
+
+const real = useRealWindow(5, { hasLessons: false, pace: "slow" }, { width: 1366, height: 768 });
+const details = () => real.page.locator("[data-details]");
+const textSavedBy = async (name: string) =>
+  String((await savedBy(real.page, () => click(real.page, name))).bytes);
+
+async function responses(): Promise<number> {
+  const { ok, failed } = (await real.running.state()).load;
+  return ok + failed;
+}
+
+async function moreResponses(count: number): Promise<void> {
+  const before = await responses();
+  await expect.poll(responses, { timeout: 180_000, interval: 250 }).toBeGreaterThan(before + count);
+}
+
+const cellsOf = (table: Locator, name: string | RegExp) =>
+  table.getByRole("row", { name }).first().getByRole("cell").allTextContents();
+
+async function seeWhatAPartitionCosts(): Promise<void> {
+  const { page } = real;
+  await cutUnderLoad(page, (isCut) => moreResponses(isCut ? 60 : 5));
+  for (const name of ["at nodes 1, 2, 3", "at nodes 4, 5"]) {
+    const [, during] = await cellsOf(details(), name);
+    expect(Number.parseFloat(during!)).toBeGreaterThan(0);
+  }
+  const failure = await real
+    .panel("chart")
+    .locator("[data-failures]")
+    .evaluate((path: SVGPathElement) => {
+      const { x, y } = path.getPointAtLength(0);
+      return new DOMPoint(x, y).matrixTransform(path.getScreenCTM()!).toJSON() as DOMPoint;
+    });
+  await page.mouse.click(failure.x, failure.y);
+  await pictureOf(page)
+    .getByText(/^(read|write|delete).*: /)
+    .first()
+    .waitFor();
+  await real.button("Back to the present").first().click();
+  await outlineRow(page, /nodes 4, 5 cut off/i).click();
+}
+
+async function compareSettings(axe: Axe): Promise<void> {
+  const { page } = real;
+  const table = settingsTable(page);
+  await openSettings(page);
+  await axe.look("form", "dialog");
+  await simulateSettings(page);
+  await page.keyboard.press("Space");
+  await axe.look("table", "main");
+  expect((await real.running.state()).load.running).toBe(false);
+  const titles = ["R 2, W 2 (yours)", "R 1, W 1", "sloppy quorum", "strong (Raft)"];
+  expect(await table.getByRole("columnheader").allTextContents()).toEqual([
+    "your recordingmeasured",
+    ...titles.map((title) => `${title}simulated`),
+  ]);
+  const cells = await cellsOf(table, "failed at nodes 4, 5");
+  const [measured, yours, ofOneReplica] = cells.map((cell) => Number.parseFloat(cell));
+  expect(ofOneReplica).toBeLessThan(Math.min(measured!, yours!));
+  const isNone = (await cellsOf(table, "stale reads")).map((cell) => cell === "0");
+  expect(isNone.slice(2)).toEqual([false, false, true]);
+
+  const exported = await textSavedBy("Export as a page");
+  for (const text of [...titles, ...cells, "latencies are a model"]) expect(exported).toContain(text);
+  expect(await textSavedBy("Save as a scenario: sloppy quorum")).toContain("sloppy: true");
+  await click(page, "Open this run: R 1, W 1");
+  await real.panel("recording").getByText("N 3, R 1, W 1").waitFor();
+  await click(page, "Back to the table");
+  await table.getByText("All 20 runs have ended.").waitFor();
+  await click(page, "Run on real processes: sloppy quorum");
+  await table.getByText("has run on real processes").waitFor({ timeout: 120_000 });
+  await table.getByRole("columnheader", { name: "sloppy quorum real processes" }).waitFor();
+  await page.keyboard.press("Escape");
+}
+
+/** Not in the guide. It shares the recordings that the guide has made. */
+async function compareTheRecordings(): Promise<void> {
+  const { page } = real;
+  await real.goTo("Recordings");
+  await click(page, "Compare these");
+  await page
+    .getByRole("table", { name: /^What the clients saw/ })
+    .getByText("failed at nodes 4, 5")
+    .waitFor();
+  await page.keyboard.press("N");
+  await page.getByRole("region", { name: "The left run" }).waitFor();
+  await page.keyboard.press("Escape");
+  await click(page.getByRole("row", { name: "R 1, W 1" }), "Try other settings…");
+  await settingsForm(page).getByText("R 1, W 1 (yours)").waitFor();
+  await page.keyboard.press("Escape");
+}
+
+async function killAndRecover(): Promise<void> {
+  const { page, running } = real;
+  await real.goTo("Lab");
+  await write(page, "bread", { key: "cart", node: 1 });
+  await written(page, "bread");
+  await expect.poll(() => stored(running)).toEqual(["bread", "bread", "", "", "bread"]);
+  await viewTab(page, "Overview").click();
+  await real.panel("ring").getByText("replicas: 2, 5, 1").waitFor();
+  await onNode(page, "Kill", 2);
+  await running.untilAlive(["node-1", "node-3", "node-4", "node-5"]);
+  await write(page, "milk", { node: 1 });
+  await written(page, "milk");
+  await onNode(page, "Restart", 2);
+  await outlineRow(page, "node-2 restarted").click();
+  for (const stage of ["Replayed", "vector clock", "Rejoined", "Caught up", "cart = milk"])
+    await details().getByText(stage).first().waitFor();
+  await expect.poll(() => stored(running)).toEqual(["milk", "milk", "", "", "milk"]);
+}
+
+async function keepTheResult(): Promise<void> {
+  await openExport(real.page, "PDF…");
+  const [first] = await exportedPages(real.page);
+  expect(first).toMatch(/nodes 4, 5 cut off/i);
+  expect(String((await savedScenario(real.page)).bytes)).toMatch(/partition[^]*kill[^]*milk[^]*restart/);
+}
+
+async function watchARetryStorm(axe: Axe): Promise<void> {
+  const { page } = real;
+  const view = real.panel("chart");
+  await newCluster(page);
+  let atPause = 0;
+  await causeRetryStorm(page, async (phase) => {
+    if (phase === "before") return moreResponses(120).then(async () => (atPause = await responses()));
+    // Slow clicks lengthen the pause, and with it the time that the queues need to drain without retries.
+    return moreResponses(phase === "during" ? 240 : 600 + 3 * ((await responses()) - atPause));
+  });
+  await details().getByText("times its capacity").waitFor();
+  for (const text of ["Attempts per second", "capacity 100/s", "Longest queue of a node", "not CPU load"])
+    await view.getByText(text).waitFor();
+  await axe.look("chart", '[data-part="chart"]');
+  await view.getByRole("slider").press("Home");
+  await view.getByText(/^From 0.* 0 retries/).waitFor();
+  await view.getByText("Latency", { exact: true }).click();
+  await view.locator("[data-failures]").waitFor();
+  await openSettings(page);
+  await simulateSettings(page);
+  const titles = await settingsTable(page).getByRole("columnheader").allTextContents();
+  const recoveries = await cellsOf(settingsTable(page), /^recovery/);
+  expect(titles.filter((_, column) => recoveries[column] !== "not recovered")).toEqual([
+    expect.stringContaining("no retries"),
+    expect.stringContaining("queue of 10"),
+  ]);
+  await page.keyboard.press("Escape");
+  await real.goTo("Lab");
+}
+
+async function endTheStorm(axe: Axe): Promise<void> {
+  const { page, running } = real;
+  const form = page.getByRole("dialog");
+  await openFromLoadMenu(page, "Custom…");
+  await typeOver(form.getByLabel("Timeout"), "soon");
+  await form.getByText(/soon/).waitFor();
+  expect(await form.getByRole("button", { name: "Start the load" }).isDisabled()).toBe(true);
+  await axe.look("client", "dialog");
+  await page.keyboard.press("Escape");
+  await openFromLoadMenu(page, "Node capacity…");
+  await typeOver(form.getByLabel("Queue length"), "3000");
+  await form.getByText(/at most 2/).waitFor();
+  expect(await form.textContent()).not.toContain("null");
+  await click(form, "Remove the limit");
+  await expect.poll(async () => (await running.state()).capacity).toBeUndefined();
+  await openFromLoadMenu(page, "Simple: no retries");
+  await expect.poll(async () => (await running.state()).load.client).toBeUndefined();
+}
+
+it("has the results that the guide states", { timeout: 600_000 }, async () => {
+  const axe = new Axe(real);
+  await seeWhatAPartitionCosts();
+  await compareSettings(axe);
+  await compareTheRecordings();
+  await killAndRecover();
+  await keepTheResult();
+  await watchARetryStorm(axe);
+  await endTheStorm(axe);
+  expect([...axe.found, ...real.complaints]).toEqual([]);
+});
