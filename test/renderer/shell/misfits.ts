@@ -2,11 +2,14 @@
 import type { Page } from "playwright-core";
 
 /** Sentences about what does not fit, none when all does. */
-export const misfits = (page: Page): Promise<string[]> => page.evaluate(findMisfits);
+export const misfits = (page: Page): Promise<string[]> => page.evaluate(findMisfits, false);
+
+/** The same after a user has typed any text. A field may then scroll while it is edited, and otherwise end in an ellipsis. */
+export const misfitsAfterTyping = (page: Page): Promise<string[]> => page.evaluate(findMisfits, true);
 
 /** Runs in the page, so it is one function with all its parts inside. */
 // oxlint-disable unicorn/consistent-function-scoping
-function findMisfits(): string[] {
+function findMisfits(hasTyped: boolean): string[] {
   interface Box {
     readonly left: number;
     readonly top: number;
@@ -70,7 +73,14 @@ function findMisfits(): string[] {
   for (const control of root.querySelectorAll<HTMLElement>(controls)) {
     if (!isShown(control)) continue;
     seenOf(control.parentElement, control.getBoundingClientRect(), wordsOf(control));
-    if (control instanceof HTMLInputElement && control.scrollWidth > control.clientWidth + slack)
+    const mayScroll =
+      hasTyped &&
+      (control === document.activeElement || getComputedStyle(control).textOverflow === "ellipsis");
+    if (
+      control instanceof HTMLInputElement &&
+      !mayScroll &&
+      control.scrollWidth > control.clientWidth + slack
+    )
       found.add(`“${control.value}” is cut off in ${wordsOf(control)}`);
     if (control instanceof HTMLSelectElement) {
       const style = getComputedStyle(control);
