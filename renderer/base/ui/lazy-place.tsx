@@ -18,7 +18,13 @@ export function lazyPlace<Props extends object>(
   const Place = lazy(async () => ({ default: await load().catch((): ComponentType<Props> => NotLoaded) }));
   return function LazyPlace(props) {
     return (
-      <Suspense fallback={<div data-idle={false} />}>
+      <Suspense
+        fallback={
+          <div data-idle={false}>
+            <EmptyState title={`${title} is loading…`} action={<progress aria-label={title} />} />
+          </div>
+        }
+      >
         <Place {...props} />
       </Suspense>
     );
