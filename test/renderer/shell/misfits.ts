@@ -4,12 +4,15 @@ import type { Page } from "playwright-core";
 /** Sentences about what does not fit, none when all does. */
 export const misfits = (page: Page): Promise<string[]> => page.evaluate(findMisfits, false);
 
-/** The same after a user has typed any text. A field may then scroll while it is edited, and otherwise end in an ellipsis. */
-export const misfitsAfterTyping = (page: Page): Promise<string[]> => page.evaluate(findMisfits, true);
+/**
+ * The same for content of any length and type of any size. A field may scroll while it is edited, and otherwise end in
+ * an ellipsis. A diagram may scroll along its time axis. The empty room above and below a line of text does not count.
+ */
+export const misfitsOfAnyContent = (page: Page): Promise<string[]> => page.evaluate(findMisfits, true);
 
 /** Runs in the page, so it is one function with all its parts inside. */
 // oxlint-disable unicorn/consistent-function-scoping
-function findMisfits(hasTyped: boolean): string[] {
+function findMisfits(isAnyContent: boolean): string[] {
   interface Box {
     readonly left: number;
     readonly top: number;
@@ -74,7 +77,7 @@ function findMisfits(hasTyped: boolean): string[] {
     if (!isShown(control)) continue;
     seenOf(control.parentElement, control.getBoundingClientRect(), wordsOf(control));
     const mayScroll =
-      hasTyped &&
+      isAnyContent &&
       (control === document.activeElement || getComputedStyle(control).textOverflow === "ellipsis");
     if (
       control instanceof HTMLInputElement &&
@@ -82,7 +85,7 @@ function findMisfits(hasTyped: boolean): string[] {
       control.scrollWidth > control.clientWidth + slack
     )
       found.add(`“${control.value}” is cut off in ${wordsOf(control)}`);
-    if (control instanceof HTMLSelectElement) {
+    if (control instanceof HTMLSelectElement && !mayScroll) {
       const style = getComputedStyle(control);
       const pen = document.createElement("canvas").getContext("2d")!;
       pen.font = style.font;
@@ -97,6 +100,8 @@ function findMisfits(hasTyped: boolean): string[] {
 
   for (const element of root.querySelectorAll<HTMLElement>("*")) {
     const isTable = element.querySelector(":scope > table") !== null;
+    if (isAnyContent && element.querySelector(":scope > svg text, :scope > div > svg text") !== null)
+      continue;
     const isSideways = element.scrollWidth > element.clientWidth + slack && element.clientWidth > 0;
     if (isSideways && !isTable && /auto|scroll/.test(getComputedStyle(element).overflowX) && isShown(element))
       found.add(`${wordsOf(element)} must be scrolled sideways`);
@@ -113,7 +118,13 @@ function findMisfits(hasTyped: boolean): string[] {
     range.selectNodeContents(text);
     for (const line of range.getClientRects()) {
       if (line.width <= 1) continue;
-      const box = seenOf(element, line, `“${words}”`);
+      const leading = isAnyContent ? line.height * 0.1 : 0;
+      const { left, right, top, bottom } = line;
+      const box = seenOf(
+        element,
+        { left, right, top: top + leading, bottom: bottom - leading },
+        `“${words}”`,
+      );
       if (box !== null) texts.push({ element, words, box });
     }
   }

@@ -42,6 +42,11 @@ it.each([
   ["layout: .* lie on each other", beside(20), beside(200)],
   ["layout: .* is cut off", narrow("overflow: hidden"), narrow("overflow: hidden; text-overflow: ellipsis")],
   ["layout: .* must be scrolled sideways", narrow("overflow: auto"), narrow("overflow: auto; width: 400px")],
+  [
+    "layout: .* has \\d+ lines",
+    narrow("width: 9px; white-space: normal; word-break: break-all"),
+    narrow("white-space: normal"),
+  ],
   ["dialog: the main button “Start” is not visible", form(900), form(90)],
   ["progress: .* blank panel", panel(""), panel("<progress></progress>")],
 ])("finds %s", async (finding, wrong, right) => {

@@ -1,6 +1,6 @@
 /** What must hold on every screen. Each rule has a test in which it fails, in ./rules.browser.test.ts. */
 import type { Page } from "playwright-core";
-import { misfitsAfterTyping } from "../shell/misfits.ts";
+import { misfitsOfAnyContent } from "../shell/misfits.ts";
 import type { Control } from "./controls.ts";
 
 export type Rule = "error" | "text" | "layout" | "dialog" | "progress" | "consent" | "outline";
@@ -40,6 +40,21 @@ function findBadText(): string[] {
       return at < 0 ? [] : `${kind} in “${words.slice(Math.max(0, at - 40), at + 40).trim()}”`;
     }),
   );
+}
+
+/** Runs in the page. A column that has no room for its words prints them a letter or two to a line. */
+function findSqueezedText(): string[] {
+  const found: string[] = [];
+  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  const range = document.createRange();
+  for (let text = walker.nextNode(); text !== null; text = walker.nextNode()) {
+    const words = text.textContent!.trim();
+    if (words.length < 5 || /\n/.test(words) || !text.parentElement!.checkVisibility()) continue;
+    range.selectNodeContents(text);
+    const lines = new Set([...range.getClientRects()].map(({ top }) => Math.round(top))).size;
+    if (lines >= 4 && words.length < 3 * lines) found.push(`“${words.slice(0, 60)}” has ${lines} lines`);
+  }
+  return found;
 }
 
 /** Runs in the page. */
@@ -85,7 +100,8 @@ export async function judgeScreen(page: Page, controls: readonly Control[]): Pro
       "text",
       unnamed.map(({ role, path }) => `a ${role} without a name in ${path.at(-1) ?? "the window"}`),
     ),
-    ...findingsOf("layout", await misfitsAfterTyping(page)),
+    ...findingsOf("layout", await misfitsOfAnyContent(page)),
+    ...findingsOf("layout", await page.evaluate(findSqueezedText)),
     ...findingsOf("dialog", await page.evaluate(findHiddenMainButton)),
     ...findingsOf("progress", await page.evaluate(findBlankPanels)),
   ];

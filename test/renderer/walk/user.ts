@@ -50,6 +50,8 @@ export class User {
   readonly #address: string;
   #step = 0;
   #draw: Draw;
+  /** The node of the latest fault. People try next what has become of it. */
+  #faulty: string | undefined;
   /** How often each control was used. */
   readonly #uses = new Map<string, number>();
 
@@ -80,7 +82,9 @@ export class User {
             controls,
           ),
       ],
-      [8, () => this.#use(ofRole("treeitem"), controls)],
+      [4, () => this.#use(named(/^(Kill|Restart|End: )/), controls)],
+      [5, () => this.#use(ofRole("treeitem"), controls)],
+      [5, () => this.#use(ofRole("treeitem").slice(-1), controls)],
       [4, () => this.#use(ofRole("tab"), controls)],
       [4, () => this.#use(named(/^Lab$/), controls)],
       [8, () => this.#press(this.#draw.one(shortcuts))],
@@ -124,7 +128,9 @@ export class User {
     };
     const kind = kindOf(controls.reduce((best, each) => (rankOf(each) > rankOf(best) ? each : best)));
     this.#uses.set(kind, (this.#uses.get(kind) ?? 0) + 1);
-    return this.#draw.one(controls.filter((control) => kindOf(control) === kind));
+    const alike = controls.filter((control) => kindOf(control) === kind);
+    const ofFaulty = alike.find(({ name }) => this.#faulty !== undefined && name.includes(this.#faulty));
+    return ofFaulty !== undefined && this.#draw.chance(0.7) ? ofFaulty : this.#draw.one(alike);
   }
 
   /** Uses a control of the first list that has one. */
@@ -144,6 +150,7 @@ export class User {
       findings: [],
     };
     const formField = this.#page.locator("dialog[open]:not(:modal) input[data-focus]");
+    if (/^(menuitem|option)/.test(role)) this.#faulty = /node-\d+/.exec(name)?.[0] ?? this.#faulty;
     await mouse.click(x, y);
     if (element.startsWith("select")) {
       for (let down = this.#draw.below(4); down > 0; down--) await keyboard.press("ArrowDown");
@@ -259,11 +266,15 @@ export class User {
   async #resize(): Promise<Action> {
     const [width, height] = this.#draw.one(sizes);
     // A window in full screen has no size to change.
+    const before = this.#page.viewportSize()!;
     const isResized = await this.#page.setViewportSize({ width, height }).then(
       () => true,
       () => false,
     );
-    if (!isResized) return this.#press("Escape");
+    if (!isResized) {
+      await this.#page.setViewportSize(before).catch(() => undefined);
+      return this.#press("Escape");
+    }
     return { words: `resize the window to ${width}×${height}`, named: [], maySelect: false, findings: [] };
   }
 }
