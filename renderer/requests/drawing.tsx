@@ -50,11 +50,12 @@ export function ValueAxis({
   ));
 }
 
-export function TimeAxis({ layout: { em, bottom, timeTicks } }: { readonly layout: Frame }) {
+export function TimeAxis({ layout: { em, left, bottom, timeTicks } }: { readonly layout: Frame }) {
   return timeTicks.map(({ px, text }) => (
     <g key={px} transform={`translate(${px} ${bottom})`}>
       <line y1={-em * 0.5} />
-      <text y={em * 1.1} textAnchor="middle">
+      {/* Centred, the first label would reach the value axis. */}
+      <text y={em * 1.1} textAnchor={px - left < em ? "start" : "middle"}>
         {text}
       </text>
     </g>

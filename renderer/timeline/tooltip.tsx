@@ -34,6 +34,13 @@ interface TooltipProps {
   readonly countedOf: (event: RecordedEvent) => VectorClock | null;
 }
 
+/** Puts the tooltip below the pointer, or as far down as the picture has room. */
+function keepInside(tooltip: HTMLElement | null, pointerY: number): void {
+  if (tooltip?.offsetParent == null) return;
+  const lowest = tooltip.offsetParent.clientHeight - tooltip.offsetHeight;
+  tooltip.style.top = `${Math.max(0, Math.min(pointerY + 16, lowest))}px`;
+}
+
 /** Describes the event under the pointer: a sentence and its two clocks, the node's own one and the true one. */
 export function Tooltip({ ref, eventLog, causality, countedOf }: TooltipProps) {
   const [hover, setHover] = useState<Hover | null>(null);
@@ -50,7 +57,7 @@ export function Tooltip({ ref, eventLog, causality, countedOf }: TooltipProps) {
   const counted = countedOf(event);
   const side = x > width * 0.6 ? { right: width - x + 14 } : { left: x + 14 };
   return (
-    <div className={styles["tooltip"]} style={{ ...side, top: y + 16 }} role="tooltip">
+    <div ref={(element) => keepInside(element, y)} className={styles["tooltip"]} style={side} role="tooltip">
       {count > 1 && mark !== null && (
         <p className={styles["mix"]}>
           {mixOf(mark.track, mark.start, mark.end).map(([op, of]) => (

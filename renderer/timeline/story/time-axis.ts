@@ -12,7 +12,7 @@ import { duration, minutesText } from "../../base/format.ts";
 import type { Scene } from "./scene.ts";
 
 /** In multiples of the font size, from the top of the foot. */
-const heights = { line: 0.3, tick: 0.55, text: 1.05 };
+const heights = { line: 0.3, tick: 0.55, text: 1 };
 /** In the same unit: the room beside a label, and beside the time of a step that is neither a request nor a fault. */
 const margins = { label: 0.7, step: 5 };
 /** Where room is short, the length of such a gap matters more than the time of a request or a fault. */
