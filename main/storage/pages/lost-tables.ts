@@ -11,7 +11,7 @@ import { headTable, logTable, versionsTable } from "../log/sqlite-tables.ts";
 import { BTrees, type Row, type Tree, type Value } from "./b-tree.ts";
 import type { DatabasePages } from "./database-pages.ts";
 
-export interface LostTable {
+interface LostTable {
   readonly name: string;
   readonly columns: string;
   /** Of two rows with the same key, the first counts. */

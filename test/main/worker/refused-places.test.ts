@@ -1,6 +1,6 @@
 /** Places a node cannot use: one sentence on stderr, exit code 1, nothing changed on disk. */
 import { spawn, spawnSync } from "node:child_process";
-import { randomBytes } from "node:crypto";
+import { createHash } from "node:crypto";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -114,7 +114,9 @@ describe.skipIf(cannotMount)("a rebuild on a full disk", () => {
     const [first, second] = (await cluster.startMany(2, { flags })) as [TestNode, TestNode];
     await second.untilReady();
     const values = [
-      ...Array.from({ length: 40 }, () => randomBytes(25_000).toString("hex")),
+      ...Array.from({ length: 40 }, (_, index) =>
+        createHash("shake256", { outputLength: 25_000 }).update(String(index)).digest("hex"),
+      ),
       "damaged here",
       "last",
     ];

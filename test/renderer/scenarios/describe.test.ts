@@ -86,10 +86,10 @@ describe("words about runs and hunts", () => {
   });
 
   it("tells how far a hunt is", () => {
-    const tried = `1${space}240 of 10${space}000 seeds, 310 seeds/s`;
+    const tried = "1,240 of 10,000 seeds, 310 seeds/s";
     expect(describeHunt(hunt)).toBe(`${tried}, about 28 s left`);
     expect(describeHunt({ ...hunt, status: "cancelled" })).toBe(tried);
-    expect(describeHunt({ ...hunt, done: 0, seedsPerSecond: 0 })).toBe(`0 of 10${space}000 seeds, 0 seeds/s`);
+    expect(describeHunt({ ...hunt, done: 0, seedsPerSecond: 0 })).toBe("0 of 10,000 seeds, 0 seeds/s");
     expect(describeHunt({ ...hunt, seedsPerSecond: 1.2 })).toContain(", 1 seed/s,");
     expect(describeHunt({ ...hunt, done: 10_000 })).toMatch(/minimising the failures$/);
   });

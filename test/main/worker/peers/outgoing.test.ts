@@ -1,5 +1,5 @@
 /** One connection to a peer, with a listener beside it instead of a whole node. */
-import { randomBytes } from "node:crypto";
+import { createHash } from "node:crypto";
 import dns from "node:dns";
 import { once } from "node:events";
 import { createServer, type Server, type Socket } from "node:net";
@@ -262,7 +262,7 @@ it("a busy peer does not delay the short messages of another", () => {
 it("control messages still go to a peer that is too far behind for others", async () => {
   connection.send(message("first", "x"));
   await eventually("the first message", () => received.includes("first"));
-  const text = randomBytes(3_000_000).toString("base64");
+  const text = createHash("shake256", { outputLength: 3_000_000 }).digest("base64");
   for (let count = 0; lost.length === 0; count++) {
     connection.send(message(`data ${count}`, text));
     connection.flush();

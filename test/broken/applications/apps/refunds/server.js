@@ -30,7 +30,7 @@ async function refund({ ref }) {
 const count = async ({ ref }) =>
   (await db.query("select ref from refunds where ref = $1", [ref])).rows.length;
 
-createServer(async (request, response) => {
+async function respond(request, response) {
   try {
     const { pathname, searchParams } = new URL(request.url, "http://localhost");
     const fields = request.method === "POST" ? await json(request) : Object.fromEntries(searchParams);
@@ -38,4 +38,6 @@ createServer(async (request, response) => {
   } catch (error) {
     response.writeHead(503).end(error.message);
   }
-}).listen(PORT, "127.0.0.1");
+}
+
+createServer((request, response) => void respond(request, response)).listen(PORT, "127.0.0.1");

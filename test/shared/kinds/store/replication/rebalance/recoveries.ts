@@ -4,16 +4,16 @@ import { parseScenario } from "../../../../../../shared/scenario/parse.ts";
 import { simulate } from "../../../../../../shared/simulation/simulate.ts";
 import { watchLastCopies } from "./last-copies.ts";
 
-export const shapes = {
+const shapes = {
   "N = 1": { nodes: ["A", "B", "C"], n: 1, r: 1, w: 1 },
   "N = 3": { nodes: ["A", "B", "C"], n: 3, r: 2, w: 2 },
   "R = W = 1": { nodes: ["A", "B", "C"], n: 3, r: 1, w: 1 },
   "five nodes": { nodes: ["A", "B", "C", "D", "E"], n: 3, r: 2, w: 2 },
   "N = 2": { nodes: ["A", "B", "C", "D", "E"], n: 2, r: 1, w: 1 },
 };
-export const harms = ["rebuild", "salvage", "truncate", "power cut"] as const;
+const harms = ["rebuild", "salvage", "truncate", "power cut"] as const;
 /** What happens to B and C. "First" means while A is down. */
-export const fates = [
+const fates = [
   "healthy",
   "late",
   "gone",
@@ -24,7 +24,7 @@ export const fates = [
   "evicted first",
 ] as const;
 /** What the operator does after the start of A, before B and C meet the end of their fate. */
-export const sequels = [
+const sequels = [
   "nothing",
   "A leaves",
   "A leaves at once",
