@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: The star
+name: A star-shaped partition
+aliases: ["The star"]
 lesson: 32
 summary: All links fail except those of one follower.
 setting: >

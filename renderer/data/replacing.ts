@@ -44,7 +44,7 @@ export function describeReplacing(write: PlannedWrite): string {
 }
 
 function withoutSession({ key, mode, client, memory, held }: PlannedWrite): string {
-  if (mode === "blind") return "It replaces nothing: any existing value becomes its sibling.";
+  if (mode === "blind") return "Nothing is overwritten: any existing value becomes its sibling.";
   if (mode === "coordinator") {
     if (held === null) return "It replaces every value that its coordinator finds.";
     if (held.values.length === 0) return `Nothing is overwritten: ${held.node} has no value for this key.`;
@@ -53,6 +53,6 @@ function withoutSession({ key, mode, client, memory, held }: PlannedWrite): stri
   const seen = `${client === null ? "you have" : `${client} has`} ${mode === "read" ? "read" : "seen"}`;
   const values = valuesOf(memory.keys.get(key)?.[mode]);
   return values.length === 0
-    ? `It replaces nothing: ${seen} no value.`
+    ? `Nothing is overwritten: ${seen} no value.`
     : `It replaces ${named(values)}, which ${seen}.`;
 }

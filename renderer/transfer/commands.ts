@@ -60,7 +60,7 @@ export const transferCommands: readonly WindowCommand[] = [
     },
   ]),
   {
-    ...exportingAs("export.picture", "Picture on the screen", "png"),
+    ...exportingAs("export.picture", "Picture of this view", "png"),
     enabled: (state) => state.slides === "shown" || hasEventsInFront(state),
     run: () => openTransferDialog({ kind: "export", format: "png", isScreen: true }),
   },

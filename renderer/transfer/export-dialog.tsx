@@ -88,7 +88,7 @@ const episodeOffers = [
 
 const screenOffer: Offer = {
   id: "screen",
-  title: "Picture on the screen",
+  title: "Picture of this view",
   about: "what you see now, with its selection, in light colours",
   extension: "png, .svg, .pdf, .tex",
   format: "png",

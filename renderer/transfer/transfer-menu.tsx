@@ -28,7 +28,7 @@ function entriesOf(state: LabStore): readonly MenuEntry[] {
     ...(state.isSite ? [] : [item("export", state, Globe, "Web page…")]),
     item(pdf, state, FileText, "PDF…"),
     ...(isLesson ? [] : [item(slides, state, Presentation, "Slides…")]),
-    item("export.picture", state, FileImage, "Picture on the screen…"),
+    item("export.picture", state, FileImage, "Picture of this view…"),
     ...(state.slides === "shown" ? [] : [item("export.scenario", state, ListChecks)]),
     "separator",
     item(state.isSite ? "export.jsonl" : "export.session", state, Ellipsis, "Other formats…"),

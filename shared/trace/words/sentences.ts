@@ -35,17 +35,17 @@ export function sentenceOf(event: RecordedEvent, eventLog: EventLog): string {
     return reader.labSentence?.(event, eventLog) ?? labSentence(event, isSimulatedLab(eventLog));
   const about = event.key === undefined ? "" : ` for key ${event.key}`;
   const peer = event.peer ?? "a node not yet known";
+  const chosen = reader.messageName?.(event);
+  const name = chosen ? `“${chosen}”` : event.name;
   const explained = (sentence: string) =>
     `${sentence} ${reader.sentence(event, eventLog) ?? payloadSentence(event)}`.trimEnd();
   switch (event.type) {
     case "send":
-      return explained(`${event.node} sent ${event.name}${about} to ${peer}${fateOf(event, eventLog)}.`);
+      return explained(`${event.node} sent ${name}${about} to ${peer}${fateOf(event, eventLog)}.`);
     case "receive":
-      return explained(
-        `${event.node} received ${event.name}${about} from ${peer}${latencyOf(event, eventLog)}.`,
-      );
+      return explained(`${event.node} received ${name}${about} from ${peer}${latencyOf(event, eventLog)}.`);
     case "lost":
-      return `${event.name}${about} from ${event.node} to ${peer} was lost: ${reasonOf(event)}.`;
+      return `${name}${about} from ${event.node} to ${peer} was lost: ${reasonOf(event)}.`;
     case "local":
       return `${isRestated(event) ? "At an earlier time, which is not recorded: " : ""}${reader.sentence(event, eventLog) ?? localSentence(event, eventLog)}`;
     default:

@@ -62,7 +62,7 @@ export function testBrowsers(visits: Visits): void {
     await page.getByRole("button", { name: "Enlarge the ring" }).click();
     await page.locator('[data-picture="ring"] svg path').first().waitFor();
     await page.getByRole("button", { name: "Export", exact: true }).press("Enter");
-    await page.getByRole("menuitem", { name: "Picture on the screen…" }).press("Enter");
+    await page.getByRole("menuitem", { name: "Picture of this view…" }).press("Enter");
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel("Picture", { exact: true }).selectOption("Save the ring");
     await dialog.getByLabel("File type").selectOption("SVG");

@@ -74,7 +74,7 @@ async function exportDiagrams(page: Page): Promise<void> {
   await page.getByRole("region", { name: "Preview" }).getByText("write eggs").first().waitFor();
   await pick(format(page), "Mermaid");
   expect(String((await exported(page)).bytes)).toMatch(/sequenceDiagram[^]*milk[^]*eggs/);
-  await openExport(page, "Picture on the screen…");
+  await openExport(page, "Picture of this view…");
   expect((await exported(page)).bytes.toString("latin1", 1, 4)).toBe("PNG");
   await openExport(page, "Other formats…");
   await pick(format(page), "Diagram as PDF");

@@ -207,7 +207,7 @@ describe("scenarios in the window", () => {
 
   it("brings up the view that a step names, also in lecture mode, and closes it with the recording", async () => {
     await real.listScenarios();
-    await scenario(/Reading from a leader, cured/).click();
+    await scenario(/Reading from a leader, with the fix/).click();
     await button("Simulate").click();
     await goOnTo(page, "step");
     await button("Show the Raft logs").click();

@@ -21,7 +21,7 @@ async function openDialog(name: string): Promise<void> {
     expect.stringMatching(/^Web page…/),
     "PDF…",
     "Slides…",
-    "Picture on the screen…",
+    "Picture of this view…",
     "Save what I did as a scenario",
     "Other formats…",
   ]);

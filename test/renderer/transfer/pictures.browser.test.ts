@@ -27,7 +27,7 @@ function keep(name: string, bytes: Buffer): Buffer {
 async function saved(named: string, format: string): Promise<Buffer> {
   const { page } = real;
   await page.locator('button[aria-haspopup="menu"]:visible', { hasText: /^Export$/ }).press("Enter");
-  await page.locator('[role="menuitem"]', { hasText: "Picture on the screen" }).press("Enter");
+  await page.locator('[role="menuitem"]', { hasText: "Picture of this view" }).press("Enter");
   const fields = page.locator("dialog select");
   await fields.nth(1).selectOption({ label: `Save ${named}` });
   await fields.nth(2).selectOption({ label: format });

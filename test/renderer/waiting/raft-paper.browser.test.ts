@@ -165,7 +165,7 @@ it("shows a split vote with its votes", async () => {
     .panel("decision")
     .getByRole("heading", { name: /^node-5 .*node-4/ })
     .waitFor();
-  await page.getByRole("region", { name: "node-3" }).getByText("log up to #2 of term 1").waitFor();
+  await page.getByRole("region", { name: "node-3" }).getByText("log up to (#2, term 1)").waitFor();
   await expectAllInSight();
   await deliverAll();
   await expectLogs(expectedLogs.split, []);

@@ -103,7 +103,7 @@ it.for([
     {},
     /\d\d:\d\d:\d\d\.\d{3}/,
   ],
-  ["the term and index of a strong key", {}, { consistency: "strong" }, /#\d+ of term \d+$/],
+  ["the term and index of a strong key", {}, { consistency: "strong" }, /\(#\d+, term \d+\)$/],
   ["the tags of the register", { kind: "register" }, {}, /\d+, [AB]/],
 ] as const)("shows %s", ([, cluster, options, form]) => {
   const steps = [{ ...put("A", "milk", options), after: "2s" }, put("B", "eggs", options)];

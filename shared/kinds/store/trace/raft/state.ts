@@ -80,8 +80,8 @@ export const formatIndex = (index: number): string =>
   index < 1e9 ? String(index) : `…${String(index).slice(-6)}`;
 export const describeEntries = (first: number, last: number): string =>
   first === last ? `entry ${formatIndex(first)}` : `entries ${formatIndex(first)} to ${formatIndex(last)}`;
-/** The index and the term of an entry, for a chip: "#5 of term 3". */
-export const entryNumbers = (index: number, term: number): string => `#${formatIndex(index)} of term ${term}`;
+/** The index and the term of an entry, for a chip: "(#5, term 3)". */
+export const entryNumbers = (index: number, term: number): string => `(#${formatIndex(index)}, term ${term})`;
 /** An index in the detail of an event, for a sentence. */
 export const indexIn = (event: RecordedEvent, field: FieldName = "index"): string =>
   formatIndex(numberIn(event, field));

@@ -45,7 +45,7 @@ interface Turn {
 }
 
 const numbersIn = (text: string): number[] =>
-  (text.replaceAll(/\(.*\)|node-\d+/g, "").match(/\d+/g) ?? []).map(Number);
+  (text.replaceAll(/\((?!#).*\)|node-\d+/g, "").match(/\d+/g) ?? []).map(Number);
 const nodesIn = (text: string): string[] => text.match(/node-\d+/g) ?? [];
 const tableOf = ({ compared }: Decision): number[][] =>
   compared?.rows.map(({ cells }) => cells.map(({ text }) => Number(text))) ?? [];
@@ -294,7 +294,7 @@ function followsFromChips({ step, before, after, got, sent }: Turn): boolean | n
   const chips = readerOf(eventLog).carriedBy(eventLog, eventLog.send(receive.message!)!);
   const shown = (start: RegExp) =>
     numbersIn(chips.find(({ numbers }) => start.test(numbers!))?.numbers ?? "");
-  const entries = chips.filter(({ numbers }) => /^(?!after).*#\d+ of term/.test(numbers!));
+  const entries = chips.filter(({ numbers }) => /^(?!after).*\(#\d+, term/.test(numbers!));
   const [lastListed, listedTerm] = numbersIn(/#.*/.exec(entries.at(-1)?.numbers ?? "")?.[0] ?? "");
   const [term = listedTerm ?? NaN] = shown(/^(sent in )?term/);
   const [index = 0, termThere = 0] = shown(/^after|up to/);
