@@ -161,8 +161,8 @@ export const replicaCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/kinds/store/replication/rebalance/driver.ts",
-        find: "const isReady = missing.length === 0 ||",
-        put: 'const isReady = phase === "joining" || missing.length === 0 ||',
+        find: "const isReady = ",
+        put: 'const isReady = phase === "joining" || ',
       },
     ],
     scenario: "moving-ring",
