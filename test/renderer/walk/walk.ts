@@ -115,10 +115,14 @@ export async function walk(
   stack.defer(() => running.close());
   const outside = new TestCluster();
   stack.defer(() => outside.end());
-  const [{ address }] = await Promise.all([
+  const [{ address, process: outsider }] = await Promise.all([
     outside.start("outside", { flags: ["--n=1", "--r=1", "--w=1"] }),
     running.call("cluster.new", cluster),
   ]);
+  // Unlike the lab's nodes, it would outlive a walk that is ended with Ctrl+C.
+  const endOutsider = () => void outsider.kill("SIGKILL");
+  process.once("exit", endOutsider);
+  stack.defer(() => void process.off("exit", endOutsider));
   const lab = new GuardedLab(running.lab, [address]);
   const host = await startWebHost({ lab, port: 0, rendererDir: join(root, "dist/renderer") });
   stack.defer(() => host.close());
