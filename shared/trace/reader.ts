@@ -63,7 +63,7 @@ export interface TraceReader {
   /** For an event of the lab. Null when the general sentence is right. */
   readonly labSentence?: (event: RecordedEvent, eventLog: EventLog) => string | null;
   /** The name that a message has in pictures, if its sender has chosen one. */
-  readonly messageName?: (event: RecordedEvent) => string | undefined;
+  readonly chosenName?: (event: RecordedEvent) => string | undefined;
   /**
    * A few words for an event or a message on a node's lane, in the terms of the user's code; null when it has none. `most`:
    * the letters that the body of a message may take. Absent when the general words for keys and values fit the kind.

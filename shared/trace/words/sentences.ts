@@ -35,7 +35,7 @@ export function sentenceOf(event: RecordedEvent, eventLog: EventLog): string {
     return reader.labSentence?.(event, eventLog) ?? labSentence(event, isSimulatedLab(eventLog));
   const about = event.key === undefined ? "" : ` for key ${event.key}`;
   const peer = event.peer ?? "a node not yet known";
-  const chosen = reader.messageName?.(event);
+  const chosen = reader.chosenName?.(event);
   const name = chosen ? `“${chosen}”` : event.name;
   const explained = (sentence: string) =>
     `${sentence} ${reader.sentence(event, eventLog) ?? payloadSentence(event)}`.trimEnd();

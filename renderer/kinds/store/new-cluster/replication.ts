@@ -97,7 +97,10 @@ export function votersHint(nodes: number, form: ReplicationForm): string {
 }
 
 /** Why the lab would refuse this quorum, or null. */
-export const quorumProblem = (quorum: Quorum): string | null => problemOf(quorum, Number.POSITIVE_INFINITY);
+export const quorumProblem = (quorum: Quorum): string | null =>
+  Number.isNaN(quorum.n + quorum.r + quorum.w)
+    ? "N, R and W must be whole numbers."
+    : problemOf(quorum, Number.POSITIVE_INFINITY);
 
 /** The consequences of the quorum. N may be higher than the number of nodes, because nodes can be added. */
 export function quorumHint(nodes: number, { n, r, w }: Quorum): string {

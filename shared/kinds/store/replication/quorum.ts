@@ -70,7 +70,6 @@ export function checkRequest(
 
 /** Returns null when `quorum` is valid: whole numbers, 1 ≤ r, w ≤ n ≤ members. */
 export function problemOf({ n, r, w }: Quorum, members: number): string | null {
-  if (Number.isNaN(n + r + w)) return "n, r and w must be whole numbers.";
   if (!Number.isInteger(n) || n < 1)
     return `n = ${n} is not a valid number of replicas; use a whole number from 1.`;
   if (n > members)

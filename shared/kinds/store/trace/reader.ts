@@ -43,7 +43,7 @@ export const storeReader: TraceReader = {
       ? carriers.has(name) || message?.startsWith(importedMessage) === true
       : op !== "membership",
   sentence: storeSentence,
-  messageName: (event) => detailOf(event, "TELL").text,
+  chosenName: (event) => detailOf(event, "TELL").text,
   label: raftLabel,
   refusals: new Map([["STALE", "the ring had changed"]]),
   decisionsIn: (eventLog, step) => [...raftDecisionsIn(step), ...eventualDecisions(eventLog, step)],
