@@ -60,7 +60,8 @@ const expectKeptAt = async (node: TestNode): Promise<void> =>
 async function recoverAt(node: TestNode, path: string): Promise<void> {
   const { error } = (await node.request("POST", path)).body as { error: { message: string } };
   const [body] = taken(error.message, /send (\{.*?\})/);
-  expect((await node.request("POST", path, body)).status).toBe(200);
+  const response = await node.request("POST", path, body);
+  expect(response.status, JSON.stringify(response.body)).toBe(200);
 }
 
 const recovery = /POST (\S+\/recover)/;
@@ -160,7 +161,8 @@ describe("a cluster without zones", () => {
       await matchIn(() => node.said, recovery);
       await matchIn(() => status(node), recovery);
     }
-    await recoverAt(two, taken(status(two), recovery)[0]!);
+    // A damaged node that had not applied the write yet would refuse, and name node-1.
+    await recoverAt(one, taken(status(two), recovery)[0]!);
     await healthy(one, two, three);
     expect((await three.get("k", strong)).body).toMatchObject({ value: "strong" });
   });
