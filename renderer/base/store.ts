@@ -11,7 +11,8 @@ import type {
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import { asKey, type NodeId, type TimeMs } from "../../shared/ids.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
-import { Causality } from "../../shared/trace/order/causality.ts";
+import type { EventClock } from "../../shared/pictures/story/types.ts";
+import { Causality, causalityOf } from "../../shared/trace/order/causality.ts";
 import { isSimulatedLab } from "../../shared/trace/cluster.ts";
 import { carriesDataIn } from "../../shared/trace/order/data-messages.ts";
 import { EventLog, type Opening } from "../../shared/trace/event-log.ts";
@@ -116,6 +117,8 @@ export interface LabStore extends Prefs {
   readonly following: boolean;
   /** The moment from which the timeline counts clocks; null for the first request of a client. */
   readonly clocksFrom: TimeMs | null;
+  /** The event clock that the user has chosen. Null means the diagram clock in the story, and the node's at finer levels. */
+  readonly eventClock: EventClock | null;
   /** The end of the session when the timeline stopped following it. */
   readonly stoppedAt: TimeMs;
   /** Null while the views follow the latest request. Views read it through ./subject.ts. */
@@ -223,7 +226,7 @@ export const emptyHistory = (opening: Opening | null = null) => {
   const eventLog = new EventLog(opening);
   return {
     eventLog,
-    causality: new Causality(eventLog),
+    causality: causalityOf(eventLog),
     dataCausality: new Causality(eventLog, carriesDataIn(eventLog)),
     eventLogVersion: 0,
     clocksFrom: null as TimeMs | null,
@@ -299,6 +302,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   stoppedAt: 0,
   subject: null,
   followsLoad: false,
+  eventClock: null,
   selection: null,
   seenBy: null,
   anchor: null,

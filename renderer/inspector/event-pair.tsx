@@ -34,7 +34,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
   const [first, last] = timeOrder(one, other) <= 0 ? [one, other] : [other, one];
   const [a, b] = [shownEvent(eventLog, story, first), shownEvent(eventLog, story, last)];
   const marks = a.mark !== undefined && b.mark !== undefined ? ([a.mark, b.mark] as const) : null;
-  const relation = marks === null ? cones.relation(first.id, last.id) : relationOf(...marks);
+  const relation = marks === null ? cones.relation(first.id, last.id) : relationOf(story!, ...marks);
   const hasPath = relation !== "concurrent" || cones.relation(first.id, last.id) !== "concurrent";
   const isSetBack =
     story !== null &&

@@ -421,4 +421,6 @@ export interface Keyframe {
   readonly after: Pick<RecordedEvent, "at" | "id">;
   /** Only ./state/state.ts knows its fields. */
   readonly state: object;
+  /** The count of the diagram clock (./diagram/state.ts). Null if the lab has lost it. */
+  readonly diagram?: object | null;
 }

@@ -1,4 +1,5 @@
 /** How the events of one kind of node are read. Each kind fills this in, and ../kinds/readers.ts picks the session's. */
+import type { DiagramRules } from "./diagram/rules.ts";
 import type { Key, NodeId, TimeMs } from "../ids.ts";
 import type { Detail, RecordedEvent } from "../events/event.ts";
 import type { DetailOf } from "../events/typed.ts";
@@ -52,6 +53,8 @@ export interface TraceReader {
   readonly reportsItself: boolean;
   /** `before` is the event before it in its lane. */
   beginsStep(event: RecordedEvent, before: RecordedEvent): boolean;
+  /** Absent for a kind without a diagram clock. */
+  readonly diagramRules?: DiagramRules;
   /** Takes an end of a message (./order/data-messages.ts). */
   carriesData(end: RecordedEvent): boolean;
 

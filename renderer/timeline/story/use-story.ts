@@ -9,6 +9,7 @@ import { asKey, type Key, type TimeMs } from "../../../shared/ids.ts";
 import { styleOf } from "../../../shared/kinds/stories.ts";
 import { choose } from "../../../shared/pictures/story/choose.ts";
 import type { Chosen } from "../../../shared/pictures/story/chosen.ts";
+import { withEventClock } from "../../../shared/pictures/story/counted.ts";
 import { scopeOf } from "../../../shared/pictures/story/scope.ts";
 import { isSameStory, storyOf } from "../../../shared/pictures/story/story.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";
@@ -158,6 +159,7 @@ export function useStory(
   const hidesOwn = useByHand(({ choosing }) => choosing === "most");
   const waiting = useWaiting();
   const clocks = useLab((state) => (state.clocks === "off" ? undefined : state.clocks));
+  const eventClock = useLab((state) => state.eventClock ?? "diagram");
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const built = useRef<Built | null>(null);
   useKeyPast(subject.key === null ? [] : [subject.key]);
@@ -186,11 +188,11 @@ export function useStory(
         });
         // The cluster picture has the bytes that wait now. A second figure here would never be quite the same.
         const chosen: Chosen = {
-          ...(hidesOwn ? withoutOwnSteps(eventLog, all) : all),
+          ...withEventClock(eventLog, hidesOwn ? withoutOwnSteps(eventLog, all) : all, eventClock),
           countsHeld: "ended",
           clocks,
         };
-        const signature = `${JSON.stringify(scope)} ${clocks} ${signatureOf(eventLog, chosen)}`;
+        const signature = `${JSON.stringify(scope)} ${clocks} ${eventClock} ${signatureOf(eventLog, chosen)}`;
         const before = built.current;
         const isSame = before?.eventLog === eventLog && before.signature === signature;
         const isChecked = mustCheck || !isSame;
@@ -200,7 +202,7 @@ export function useStory(
         const about = aboutOf(eventLog, chosen, hurried);
         return { eventLog, signature, isChecked, story, isHurried: hurried, about };
       },
-    [subject, trace, pointed, around, matches, hidesOwn, waiting, clocks],
+    [subject, trace, pointed, around, matches, hidesOwn, waiting, clocks, eventClock],
   );
 
   /** Returns the milliseconds that it took. */

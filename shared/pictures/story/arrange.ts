@@ -153,7 +153,8 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
     if (step.chosen.some(({ message }) => message && eventLog.lost(message))) axis.reserve(behind.loss);
     if (step.chosen.some((event) => parts.accented?.includes(event))) axis.reserve(behind.accent);
     const clock = tick(merge(before?.clock ?? {}, sender?.clock ?? {}), first.node);
-    const mark = { ...meant, node: first.node, events: step.events, clock, x };
+    const counted = step.counted && { diagramClock: step.counted.clock };
+    const mark = { ...meant, node: first.node, events: step.events, clock, ...counted, x };
     byStep.set(step, mark);
     if (isRequest(mark.lead)) requests.set(mark.request, mark);
     if (mark.label !== null && mark.isSpanEdge !== true) labels.set(mark.node, mark);

@@ -6,7 +6,8 @@ import type { EventLog } from "../../trace/event-log.ts";
 import type { TimeSpan } from "../../trace/search/subject.ts";
 import type { Trace } from "../../trace/imported/traces.ts";
 import type { ValueTone } from "./tones.ts";
-import type { Breach, Mark, ShownClocks, Waiting } from "./types.ts";
+import type { CountedStep } from "../../trace/diagram/count.ts";
+import type { Breach, EventClock, Mark, ShownClocks, Waiting } from "./types.ts";
 
 export interface Scope {
   /** The keys whose requests are drawn. The lanes show the values of the first one. */
@@ -53,6 +54,9 @@ export interface Chosen {
   readonly isThorough?: boolean | undefined;
   readonly waiting?: readonly Waiting[] | undefined;
   readonly clocks?: ShownClocks | undefined;
+  /** See counted.ts. `counted` has the counted steps of all keys, by the ids of their first events. */
+  readonly eventClock?: EventClock;
+  readonly counted?: ReadonlyMap<number, CountedStep>;
   /** Whether rules for messages and orders to stop are drawn. A lesson has them only to set its stage. */
   readonly showsOrders?: boolean;
   /** In the order of time. */

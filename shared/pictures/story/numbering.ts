@@ -1,11 +1,12 @@
 /**
- * The clock that is shown at a selected mark. There is one numbering at a time. Usually it is the story's vector clock.
- * At a restart, and where a node has lost its clock, the node's own counter is shown instead.
+ * The clock that is shown at a mark. In the window, that is its diagram clock or the node's clock. A lesson counts the
+ * marks that it draws, except at a restart and where a node has lost its clock: there it shows the node's own counter.
  */
+import type { VectorClock } from "../../clock/vector-clock.ts";
 import { loadsClock } from "../../trace/faults/restarts.ts";
 import type { NodeId } from "../../ids.ts";
 import { detailOf } from "../../events/typed.ts";
-import type { Mark, Story } from "./types.ts";
+import type { EventClock, Mark, Story } from "./types.ts";
 
 /** A vector with more entries than this shows only the nodes that take part in the story. */
 const entriesMax = 8;
@@ -13,7 +14,8 @@ const entriesMax = 8;
 export const ownCounter = ({ lead, node }: Mark): number => lead.clock?.[node] ?? 0;
 
 /** Whether the selection is a restart, or has a counter that its node had used before it lost its clock. */
-export function showsOwnCounters({ marks, faults }: Story, selected: readonly Mark[]): boolean {
+export function showsOwnCounters({ marks, faults, eventClock }: Story, selected: readonly Mark[]): boolean {
+  if (eventClock !== undefined) return false;
   const isRestart = ({ lead, node, x }: Mark) =>
     loadsClock(lead) &&
     (detailOf(lead, "start").clock !== "new" ||
@@ -32,11 +34,35 @@ export function showsOwnCounters({ marks, faults }: Story, selected: readonly Ma
   );
 }
 
-/** The nodes whose entries a clock shows, in its order. */
-export function clockNodes({ nodes, marks }: Story): readonly NodeId[] {
+/** The clock by which these marks are compared. Null in a story that counts the marks that it draws. */
+export function clockInUse({ eventClock }: Story, selected: readonly Mark[]): EventClock | null {
+  if (eventClock === undefined) return null;
+  return selected.every(({ diagramClock }) => diagramClock !== undefined) ? eventClock : "node";
+}
+
+export function clockOfMark(story: Story, mark: Mark): { name: EventClock | null; clock: VectorClock } {
+  const name = clockInUse(story, [mark]);
+  return {
+    name,
+    clock: name === null ? mark.clock : name === "diagram" ? mark.diagramClock! : (mark.lead.clock ?? {}),
+  };
+}
+
+/** The nodes whose entries a clock shows, in its order. No filter changes those of an event clock. */
+export function clockNodes({ nodes, marks, eventClock, allNodes }: Story): readonly NodeId[] {
+  if (eventClock !== undefined) return allNodes!;
   return nodes.length <= entriesMax
     ? nodes
     : nodes.filter((node) => marks.some((mark) => mark.node === node));
+}
+
+/** "⟨1,3,0⟩". Of many nodes, only those with an entry are listed: "⟨node-2: 1, node-11: 3⟩". */
+export function eventClockText(clock: VectorClock, nodes: readonly NodeId[]): string {
+  const known = nodes.filter((node) => (clock[node] ?? 0) > 0);
+  const isSparse = nodes.length > entriesMax && 0 < known.length && known.length * 4 <= nodes.length;
+  return isSparse
+    ? `⟨${known.map((node) => `${node}: ${clock[node]}`).join(", ")}⟩`
+    : `⟨${nodes.map((node) => clock[node] ?? 0).join(",")}⟩`;
 }
 
 export function shownClock(
@@ -45,8 +71,24 @@ export function shownClock(
   mark: Mark,
 ): { text: string; isOwn: boolean } {
   if (showsOwnCounters(story, selected)) return { text: `clock = ${ownCounter(mark)}`, isOwn: true };
-  const entries = clockNodes(story).map((node) => mark.clock[node] ?? 0);
-  return { text: `⟨${entries.join(",")}⟩`, isOwn: false };
+  const [{ name, clock }, nodes] = [clockOfMark(story, mark), clockNodes(story)];
+  if (name === null) return { text: `⟨${nodes.map((node) => clock[node] ?? 0).join(",")}⟩`, isOwn: false };
+  // Among diagram clocks, a node's clock says what it is.
+  return {
+    text: `${name === story.eventClock ? "" : "node’s clock "}${eventClockText(clock, nodes)}`,
+    isOwn: false,
+  };
+}
+
+/**
+ * The marks that show their clocks unasked. A node's clock is long. So among diagram clocks, only a restart has it,
+ * unless a gap has ended the count.
+ */
+export function numberedMarks(story: Story): readonly Mark[] {
+  const { marks, eventClock } = story;
+  if (eventClock !== "diagram" || !marks.some(({ diagramClock }) => diagramClock !== undefined)) return marks;
+  const hasGap = story.faults.some(({ kind }) => kind === "gap");
+  return marks.filter(({ diagramClock, kind }) => diagramClock !== undefined || kind === "start" || hasGap);
 }
 
 /** Lamport's clock of each mark, counted along the lanes and arrows that are drawn. */

@@ -1,8 +1,8 @@
 /**
  * A session as one node sees it at a moment: its causal past in a story, and what it believes about its peers.
  *
- * The past follows only the lanes and arrows that are drawn. Gossip reaches every node within a second, so with it the
- * past would hold nearly everything.
+ * The past follows the story's clock. By the node's clock it holds nearly everything, because gossip reaches every node
+ * within a second.
  */
 import type { MemberStatus } from "../../events/names.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
@@ -16,7 +16,7 @@ export type LanePlace = Pick<Mark, "node" | "x">;
 
 export interface CausalPast {
   readonly node: NodeId;
-  /** The node's latest mark, whose clock is the node's. Undefined before its first. */
+  /** The node's latest mark, with the clock that is shown. Undefined before its first. */
   readonly mark: Mark | undefined;
   readonly includes: (place: LanePlace) => boolean;
 }
@@ -27,7 +27,12 @@ export function causalPastOf(story: Story, node: NodeId, at: TimeMs | null): Cau
   if (story.hasLater && until > (story.columns.at(-1)?.at ?? -Infinity)) return null;
   const lane = story.marks.filter((mark) => mark.node === node);
   const count = lane.findLastIndex(({ lead }) => lead.at <= until) + 1;
-  const [mark, next] = [lane[count - 1], lane[count]];
+  const isCounted = story.eventClock === "diagram" && story.marks.some(({ diagramClock }) => diagramClock);
+  const past = lane.slice(0, count);
+  const [mark, next] = [
+    isCounted ? past.findLast(({ diagramClock }) => diagramClock) : past.at(-1),
+    lane[count],
+  ];
   const cone = mark && coneOf(story, mark);
   return {
     node,

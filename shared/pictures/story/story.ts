@@ -5,8 +5,7 @@
  * another along lanes and arrows, its events happened before those of the other. The clocks count exactly these ways,
  * so no two marks have the same clock.
  *
- * So a reader can check the clocks against the arrows. They miss an order that only messages left out give, and the
- * comparison of two marks says so.
+ * Those clocks belong to the picture, as a lesson's do. The window shows the clocks of the events instead (counted.ts).
  */
 import { lacksMessages } from "../../trace/imported/highlights.ts";
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
@@ -31,6 +30,7 @@ import { shortenerOf } from "./labels.ts";
 import { untilGap, valueBands } from "./lanes.ts";
 import { sendOf, stepsOf } from "./marks.ts";
 import { arrowOf, stubsOf } from "./messages.ts";
+import { trueOrderIn } from "./order.ts";
 import { isForeign } from "../../trace/steps.ts";
 import type { Reword } from "./style.ts";
 import type { Moment, TimedFault } from "./timed.ts";
@@ -154,7 +154,7 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
           ? -Infinity
           : placeOf(columns, at)),
   );
-  const { clocks } = chosen;
+  const { clocks, eventClock } = chosen;
   const numbersOf = clocks === "versions" ? values.numbersOf : undefined;
   return {
     key,
@@ -183,6 +183,7 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
     spans: isForeign(eventLog) ? spanBarsOf(eventLog, marks) : [],
     bands,
     ...(clocks === "events" && look.hasClocks && { clocks }),
+    ...(eventClock && { eventClock, allNodes: eventLog.lanes, trulyLeadsTo: trueOrderIn(eventLog) }),
     ...(numbersOf && { clocks: "versions", numbers: numbersOfValues(bands, numbersOf) }),
     roles: roles.map((role) => untilGap(untilCrash(role, faults), faults)),
     faults,
@@ -197,6 +198,9 @@ const asJson = (story: Story): Record<keyof Story, unknown> => ({
   ...story,
   isDemonstration: story.isDemonstration === true,
   clocks: story.clocks ?? null,
+  eventClock: story.eventClock ?? null,
+  allNodes: story.allNodes ?? null,
+  trulyLeadsTo: null,
   numbers: [...(story.numbers ?? [])],
   nameOf: story.nodes.map(story.nameOf),
   tones: [...story.tones],

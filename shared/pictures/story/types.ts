@@ -57,6 +57,8 @@ export interface Mark {
   readonly request: RequestId | null;
   /** For each node, how many of its marks lead here along lanes and arrows, this one included. Between real servers, all bytes count. */
   readonly clock: VectorClock;
+  /** Absent where the diagram clock does not count the step, and in a story without `eventClock`. */
+  readonly diagramClock?: VectorClock;
   readonly x: number;
 }
 
@@ -265,6 +267,9 @@ export interface Look {
 /** The numbers that a story shows unasked: those of each version, or the vector clock of each mark. */
 export type ShownClocks = "versions" | "events";
 
+/** The clock that counts the story of all the user's keys, or the one that the node stores. */
+export type EventClock = "diagram" | "node";
+
 export interface Story {
   /** The key whose values the lanes show. */
   readonly key: Key | null;
@@ -292,6 +297,12 @@ export interface Story {
   readonly spans: readonly SpanBar[];
   readonly bands: readonly ValueBand[];
   readonly clocks?: ShownClocks;
+  /** The clock of its marks. Without it, as in a lesson, the marks that are drawn are counted. */
+  readonly eventClock?: EventClock;
+  /** With `eventClock`: all nodes of the session in natural order. A clock may have entries of removed ones. */
+  readonly allNodes?: readonly NodeId[];
+  /** With `eventClock`: whether `a` happened before `b` by all recorded messages, or is `b`. */
+  readonly trulyLeadsTo?: (a: Mark, b: Mark) => boolean;
   /** Under "versions": the version vector, tag, timestamp, or term and index of each value that has one, by its id. */
   readonly numbers?: ReadonlyMap<string, string>;
   readonly roles: readonly RoleBand[];

@@ -12,6 +12,7 @@
  */
 import { descends, type VectorClock } from "../../clock/vector-clock.ts";
 import type { NodeId } from "../../ids.ts";
+import { oncePer } from "../../memoise.ts";
 import { CausalRows, type LanePosition } from "./rows.ts";
 import { isJoined } from "../cluster.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
@@ -235,3 +236,6 @@ export class Causality {
     this.#version = version;
   }
 }
+
+/** The order by all messages, shared by all readers of an event log. */
+export const causalityOf = oncePer((eventLog: EventLog) => new Causality(eventLog));

@@ -17,6 +17,8 @@ import { isDown, turnOf } from "../faults/processes.ts";
 import { isProof } from "../proof.ts";
 import { isLab } from "../../events/typed.ts";
 import { changesFaults } from "../faults/intervals.ts";
+import { RunningCount } from "../diagram/running-count.ts";
+import { packDiagram } from "../diagram/state.ts";
 import { isTurnOfTime } from "../hand.ts";
 
 /** The state that comes with a piece of a session. */
@@ -46,12 +48,15 @@ interface Kept extends Omit<Keyframe, "state"> {
   readonly opening: () => Opening;
 }
 
-function startOf({ from, after, state, opening }: Kept): { keyframe: Keyframe; opening: Opening } {
-  return { keyframe: { from, after, state: pack(state) }, opening: opening() };
+const keyframeOf = ({ opening: _opening, ...kept }: Kept): Keyframe => ({ ...kept, state: pack(kept.state) });
+
+function startOf(kept: Kept): { keyframe: Keyframe; opening: Opening } {
+  return { keyframe: keyframeOf(kept), opening: kept.opening() };
 }
 
 export class Keyframes {
   readonly #state = emptyState();
+  readonly #diagram = new RunningCount();
   #after: Keyframe["after"] = { at: Number.NEGATIVE_INFINITY, id: 0 };
   /** Events that are not in the state yet, in the order of time. */
   #unsettled: RecordedEvent[] = [];
@@ -84,7 +89,7 @@ export class Keyframes {
   newest(): { readonly start: PieceStart & { readonly opening: Opening }; readonly events: RecordedEvent[] } {
     if (this.#recent.length > 0) this.#settle();
     const from = this.#recent[0]?.id ?? this.#after.id + 1;
-    const keyframe = { from, after: this.#after, state: pack(this.#state) };
+    const keyframe = { from, after: this.#after, state: pack(this.#state), diagram: this.#packedDiagram() };
     const opening = this.#summary.opening(from, this.#recent[0]?.at ?? Number.POSITIVE_INFINITY);
     return { start: { keyframe, opening }, events: [...this.#recent] };
   }
@@ -92,9 +97,7 @@ export class Keyframes {
   /** The newest keyframe from which a piece can begin that ends before this event. */
   before(id: number): Keyframe | null {
     const kept = this.#kept.findLast(({ from }) => from < id);
-    if (kept === undefined) return null;
-    const { from, after, state } = kept;
-    return { from, after, state: pack(state) };
+    return kept === undefined ? null : keyframeOf(kept);
   }
 
   /**
@@ -126,7 +129,9 @@ export class Keyframes {
     const until = this.#newest - this.#delayMs;
     const settled = lowerBound(this.#unsettled, ({ at }) => at < until);
     const [keptBefore, lagMs] = [this.#kept.length, this.#newest - (this.#unsettled[0]?.at ?? until)];
-    for (const event of this.#unsettled.splice(0, settled)) {
+    const events = this.#unsettled.splice(0, settled);
+    this.#diagram.take(events);
+    for (const event of events) {
       fold(this.#state, event);
       if (timeOrder(event, this.#after) > 0) this.#after = { at: event.at, id: event.id };
       // An event that comes very late is folded when it arrives. The states kept for later moments lack it.
@@ -142,9 +147,19 @@ export class Keyframes {
     if (from - (this.#kept.at(-1)?.from ?? 1) >= this.#interval) this.#keep(from);
   }
 
+  #packedDiagram(): object | null {
+    return this.#diagram.state && packDiagram(this.#diagram.state);
+  }
+
   #keep(from: number): void {
     const opening = this.#summary.mark(from, this.#recent[0]?.at ?? Number.POSITIVE_INFINITY);
-    this.#kept.push({ from, after: this.#after, state: copyOf(this.#state), opening });
+    this.#kept.push({
+      from,
+      after: this.#after,
+      state: copyOf(this.#state),
+      diagram: this.#packedDiagram(),
+      opening,
+    });
     if (this.#kept.reduce((sum, { state }) => sum + rowsOf(state), 0) <= rowsMax) return;
     this.#kept = this.#kept.filter((_kept, index) => index % 2 === 1);
     this.#interval *= 2;

@@ -4,6 +4,7 @@ import { noAnnotations } from "../../../shared/contract/annotations.ts";
 import { drawFrom } from "../../../shared/draw.ts";
 import { oncePer } from "../../../shared/memoise.ts";
 import { choose } from "../../../shared/pictures/story/choose.ts";
+import { withEventClock } from "../../../shared/pictures/story/counted.ts";
 import { latest, momentOf, type View } from "../../../shared/pictures/story/picture/view.ts";
 import { scopeOf, shownRow } from "../../../shared/pictures/story/scope.ts";
 import { storyOf } from "../../../shared/pictures/story/story.ts";
@@ -36,7 +37,11 @@ export function pictureOfRow(eventLog: EventLog, row: OutlineRow): RowPicture {
     also: row.events.filter((id) => eventLog.event(id)?.node !== labLane),
   });
   const given: Given = {
-    story: storyOf(eventLog, { ...chosen, countsHeld: "ended", clocks: "versions" }),
+    story: storyOf(eventLog, {
+      ...withEventClock(eventLog, chosen, "diagram"),
+      countsHeld: "ended",
+      clocks: "versions",
+    }),
     view,
     size: { width: 1050, height: 330, em: 13 },
     measure,

@@ -1,5 +1,6 @@
 /** How the events of the register are read. */
 import { firstOfLab } from "../../../trace/cluster.ts";
+import { plainDiagramRules } from "../../../trace/diagram/rules.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { type Need, type OpenRequest, plainReader, type TraceReader } from "../../../trace/reader.ts";
 import { detailOf } from "../../../events/typed.ts";
@@ -34,6 +35,7 @@ function needOf(eventLog: EventLog, { began, events }: OpenRequest): Need {
 
 export const registerReader: TraceReader = {
   ...plainReader,
+  diagramRules: plainDiagramRules,
   needOf,
   decisionsIn: (_eventLog, step) => registerDecisionsIn(step),
   carriedBy: (_eventLog, send) => carriedByRegister(send),

@@ -10,6 +10,7 @@ import { isWritten } from "../../../trace/imported/imported.ts";
 import { beginsStrong, requestOf } from "../../../trace/clients/requests.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../trace/search/subjects.ts";
 import { detailOf } from "../../../events/typed.ts";
+import { keyReports } from "../trace/diagram-rules.ts";
 import { campaignOf, castVotes, isFollowing, stepsDown } from "./campaigns.ts";
 import { downtimeBeliefs } from "./downtime.ts";
 import { awaitedMessages, winningVotes } from "./majorities.ts";
@@ -26,14 +27,6 @@ const ofApplication: ReadonlySet<string> = new Set([
   "TELL",
   "BROADCAST",
   "ORDER",
-]);
-/** These name a key, but nothing happens to it. */
-const reports: ReadonlySet<string> = new Set([
-  "exchange-ended",
-  "hints-delivered",
-  "pruned",
-  "OFFER",
-  "WANTED",
 ]);
 
 function isElection(event: RecordedEvent): boolean {
@@ -59,7 +52,7 @@ export const storePlot = (eventLog: EventLog, { take }: Search): Plot => ({
 });
 
 export const isTold = (event: RecordedEvent): boolean =>
-  event.op !== "membership" && (isWritten(event) || !reports.has(event.name));
+  event.op !== "membership" && (isWritten(event) || !keyReports.has(event.name));
 
 /** Both ends of the message that has delivered hints. It names no key, and its receiver may have had the write already. */
 function handoffBefore(eventLog: EventLog, delivered: RecordedEvent): RecordedEvent[] {

@@ -1,4 +1,5 @@
 /** How the events of the store are read. Imports and sketches are read in the same way. */
+import { storeDiagramRules } from "./diagram-rules.ts";
 import { glossary } from "./glossary.ts";
 import { plainReader, type TraceReader } from "../../../trace/reader.ts";
 import { cutsIn } from "./cuts.ts";
@@ -38,6 +39,7 @@ const beginners = new Set(["raft-request", "event", "minted", "broadcast", "TELL
 export const storeReader: TraceReader = {
   ...plainReader,
   beginsStep: (event, before) => beginners.has(event.name) || plainReader.beginsStep(event, before),
+  diagramRules: storeDiagramRules,
   carriesData: ({ op, name, message }) =>
     op === "internal"
       ? carriers.has(name) || message?.startsWith(importedMessage) === true

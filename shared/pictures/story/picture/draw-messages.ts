@@ -188,7 +188,8 @@ function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
 /** Marks the way from one of two selected marks to the other, if there is one, and returns its arrows. */
 function drawWay(sheet: Sheet): readonly Arrow[] {
   const [first, last] = (sheet.focus.slide?.pair ?? sheet.focus.selected).toSorted((a, b) => a.x - b.x);
-  if (first === undefined || last === undefined || relationOf(first, last) !== "before") return [];
+  if (first === undefined || last === undefined || relationOf(sheet.story, first, last) !== "before")
+    return [];
   // The way between real servers may lead along bytes that are not drawn.
   if (sheet.story.look.ordersByBytes) return [];
   const arrows = wayBetween(sheet.story, first, last);

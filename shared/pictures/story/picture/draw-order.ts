@@ -1,6 +1,6 @@
 /** Draws how the selected marks stand to the others: their light cones, that two are concurrent, and cuts. */
 import { priorities } from "./priorities.ts";
-import { showsOwnCounters, ownCounter } from "../numbering.ts";
+import { clockInUse, showsOwnCounters, ownCounter } from "../numbering.ts";
 import { coneOf, orphansOf, relationOf } from "../order.ts";
 import type { Mark } from "../types.ts";
 import { alongside, beside, either, level } from "./labels.ts";
@@ -17,8 +17,11 @@ export function drawOrder(sheet: Sheet): void {
     for (const mark of selected) drawCone(sheet, mark, selected.length === 1);
   const [first, last] = (slide?.pair ?? selected).toSorted((a, b) => a.x - b.x);
   if (first === undefined || last === undefined) return;
-  if (relationOf(first, last) === "concurrent") drawTie(sheet, first, last);
-  else if (showsOwnCounters(sheet.story, selected) && first.node === last.node)
+  if (relationOf(sheet.story, first, last) === "concurrent") drawTie(sheet, first, last);
+  else if (
+    (showsOwnCounters(sheet.story, selected) || clockInUse(sheet.story, selected) === "node") &&
+    first.node === last.node
+  )
     drawSetback(sheet, first, last);
 }
 
@@ -52,7 +55,7 @@ function drawCone(
   sides: readonly ("past" | "future")[] = ["past", "future"],
 ): void {
   const { plot, rows, em } = sheet;
-  const cone = coneOf(sheet.story, mark);
+  const cone = coneOf(sheet.story, mark, sheet.focus.past == null ? sheet.focus.selected : []);
   const fill = isNamed || mark.value === null ? "accent" : mark.value.tone;
   for (const side of sides) {
     const far = side === "past" ? plot.left : plot.right;

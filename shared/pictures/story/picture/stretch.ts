@@ -7,7 +7,7 @@ import { lettersWide } from "../../../text/abbreviate.ts";
 import { lowerBound } from "../../../trace/event-log.ts";
 import { isWritten } from "../../../trace/imported/imported.ts";
 import { hasWordBands } from "../lanes.ts";
-import { shownClock } from "../numbering.ts";
+import { numberedMarks, shownClock } from "../numbering.ts";
 import type { Bar, Interval, Story, Value, ValueBand } from "../types.ts";
 import { firstBands } from "../versions.ts";
 
@@ -82,10 +82,12 @@ function bandNeeds(story: Story): Need[] {
 /** Neighbours can take different sides of their lane, so a clock needs less than its length. */
 const clockNeeds = (story: Story): Need[] =>
   story.clocks === "events"
-    ? apart(story.marks.map((mark) => ({ ...mark, text: shownClock(story, [], mark).text }))).map((need) => ({
-        ...need,
-        length: need.length * 0.6,
-      }))
+    ? apart(numberedMarks(story).map((mark) => ({ ...mark, text: shownClock(story, [], mark).text }))).map(
+        (need) => ({
+          ...need,
+          length: need.length * 0.6,
+        }),
+      )
     : [];
 
 /** Keeps the words at these places of one lane apart. */

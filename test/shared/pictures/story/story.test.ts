@@ -71,7 +71,7 @@ describe("two writes on the two sides of a cut", () => {
   });
 
   it("they are concurrent, and the sentence begins with the cut", () => {
-    expect(relationOf(milk, eggs)).toBe("concurrent");
+    expect(relationOf(story, milk, eggs)).toBe("concurrent");
     expect(coneOf(story, milk).get(eggs.node)?.firstFuture).toBeUndefined();
     const pair = [milk, eggs].map(({ lead, label }) => ({ event: lead, name: label! }));
     expect(describePair(eventLog, new Causality(eventLog), [pair[0]!, pair[1]!], "concurrent", null)).toEqual(

@@ -100,7 +100,7 @@ describe("the story of real servers", () => {
     const [story, truth] = [storyOf(run), new Causality(run.eventLog)];
     const pairs = story.marks.flatMap((a) => story.marks.map((b) => [a, b] as const));
     const locals = pairs.filter((pair) => pair.every(({ lead }) => lead.type === "local"));
-    expect(locals.map(([a, b]) => relationOf(a, b))).toEqual(
+    expect(locals.map(([a, b]) => relationOf(story, a, b))).toEqual(
       locals.map(([a, b]) => truth.relation(a.lead.id, b.lead.id)),
     );
     const selected = [story.marks[0]!, story.marks.at(-1)!];

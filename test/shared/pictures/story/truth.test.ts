@@ -46,7 +46,7 @@ function wrongOrders(story: Story, eventLog: EventLog, truth: Causality): string
       if ((mark.clock[node] ?? 0) !== [...past].filter((other) => other.node === node).length)
         wrong.push(`clock of ${mark.lead.id}`);
     for (const other of story.marks.slice(Math.max(0, index - 25), index)) {
-      const isBefore = relationOf(other, mark) === "before";
+      const isBefore = relationOf(story, other, mark) === "before";
       if (isBefore !== past.has(other)) wrong.push(`relation of ${other.lead.id} and ${mark.lead.id}`);
       if (isBefore && truth.relation(other.events[0]!.id, mark.events[0]!.id) !== "before")
         wrong.push(`order of ${other.lead.id} and ${mark.lead.id}`);
@@ -218,7 +218,7 @@ describe.each(
             expect(
               new Set(story.marks.map(({ clock }) => story.nodes.map((node) => clock[node]).join())).size,
             ).toBe(story.marks.length);
-            if (pair.length === 2 && relationOf(pair[0]!, pair[1]!) === "before")
+            if (pair.length === 2 && relationOf(story, pair[0]!, pair[1]!) === "before")
               expect(wayBetween(story, pair[0]!, pair[1]!)[0]?.from.node ?? pair[1]!.node).toBe(
                 pair[0]!.node,
               );
@@ -240,10 +240,11 @@ it.each([
 ])("the marks of %s are ordered exactly as data messages order their events", (name, keys) => {
   const { eventLog } = played(name);
   const truth = new Causality(eventLog, carriesDataIn(eventLog));
-  const { marks } = storyOfKeys(eventLog, keys);
+  const story = storyOfKeys(eventLog, keys);
+  const { marks } = story;
   expect(marks.length).toBeGreaterThan(6);
   for (const a of marks)
-    expect(marks.map((b) => relationOf(a, b))).toEqual(
+    expect(marks.map((b) => relationOf(story, a, b))).toEqual(
       marks.map((b) => truth.relation(a.events[0]!.id, b.events[0]!.id)),
     );
 });
