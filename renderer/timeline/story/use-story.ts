@@ -112,6 +112,7 @@ function signatureOf(eventLog: EventLog, chosen: Chosen): string {
     acts?.id,
     hasLater,
     violations.length,
+    chosen.counted?.size,
     chosen.waiting?.map(({ id, label }) => `${id} ${label}`),
     styleOf(eventLog).revision?.(eventLog),
   ];

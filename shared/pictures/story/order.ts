@@ -4,10 +4,11 @@
  */
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { NodeId } from "../../ids.ts";
+import { diagramClockAt } from "../../trace/diagram/clocks.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { causalityOf, type Relation } from "../../trace/order/causality.ts";
 import { clockInUse } from "./numbering.ts";
-import type { Arrow, Mark, Story } from "./types.ts";
+import type { Arrow, EventClock, Mark, Story } from "./types.ts";
 
 /** Whether `a` happened before `b`, or is `b`. */
 type Order = (a: Mark, b: Mark) => boolean;
@@ -18,10 +19,14 @@ const reaches = (a: VectorClock | undefined, b: VectorClock | undefined, node: N
 const drawnOrder: Order = (a, b) => reaches(a.clock, b.clock, a.node);
 const diagramOrder: Order = (a, b) => reaches(a.diagramClock, b.diagramClock, a.node);
 
-export const trueOrderIn =
-  (eventLog: EventLog): Order =>
-  (a, b) =>
-    a === b || causalityOf(eventLog).relation(a.events[0]!.id, b.events.at(-1)!.id) === "before";
+/** What a story with an event clock knows of the session beyond its marks. */
+export const eventClocksOf = (eventLog: EventLog, eventClock: EventClock): Partial<Story> => ({
+  eventClock,
+  allNodes: eventLog.lanes,
+  diagramClockAt: (node, at) => diagramClockAt(eventLog, node, at),
+  trulyLeadsTo: (a, b) =>
+    a === b || causalityOf(eventLog).relation(a.events[0]!.id, b.events.at(-1)!.id) === "before",
+});
 
 function orderOf(story: Story, selected: readonly Mark[]): Order {
   const clock = clockInUse(story, selected);

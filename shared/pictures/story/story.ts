@@ -30,7 +30,7 @@ import { shortenerOf } from "./labels.ts";
 import { untilGap, valueBands } from "./lanes.ts";
 import { sendOf, stepsOf } from "./marks.ts";
 import { arrowOf, stubsOf } from "./messages.ts";
-import { trueOrderIn } from "./order.ts";
+import { eventClocksOf } from "./order.ts";
 import { isForeign } from "../../trace/steps.ts";
 import type { Reword } from "./style.ts";
 import type { Moment, TimedFault } from "./timed.ts";
@@ -183,7 +183,7 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
     spans: isForeign(eventLog) ? spanBarsOf(eventLog, marks) : [],
     bands,
     ...(clocks === "events" && look.hasClocks && { clocks }),
-    ...(eventClock && { eventClock, allNodes: eventLog.lanes, trulyLeadsTo: trueOrderIn(eventLog) }),
+    ...(eventClock && eventClocksOf(eventLog, eventClock)),
     ...(numbersOf && { clocks: "versions", numbers: numbersOfValues(bands, numbersOf) }),
     roles: roles.map((role) => untilGap(untilCrash(role, faults), faults)),
     faults,
@@ -200,6 +200,7 @@ const asJson = (story: Story): Record<keyof Story, unknown> => ({
   clocks: story.clocks ?? null,
   eventClock: story.eventClock ?? null,
   allNodes: story.allNodes ?? null,
+  diagramClockAt: null,
   trulyLeadsTo: null,
   numbers: [...(story.numbers ?? [])],
   nameOf: story.nodes.map(story.nameOf),

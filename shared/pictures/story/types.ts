@@ -301,6 +301,8 @@ export interface Story {
   readonly eventClock?: EventClock;
   /** With `eventClock`: all nodes of the session in natural order. A clock may have entries of removed ones. */
   readonly allNodes?: readonly NodeId[];
+  /** With `eventClock`: the diagram clock of a node at a time, also where its latest mark is hidden. Null after a gap. */
+  readonly diagramClockAt?: (node: NodeId, at: TimeMs) => VectorClock | null;
   /** With `eventClock`: whether `a` happened before `b` by all recorded messages, or is `b`. */
   readonly trulyLeadsTo?: (a: Mark, b: Mark) => boolean;
   /** Under "versions": the version vector, tag, timestamp, or term and index of each value that has one, by its id. */

@@ -162,9 +162,8 @@ class Stretches {
     const index = this.#indexAt(at);
     if (index === -1) return null;
     const [end, stretch] = [this.#count(index), this.#all[index]!];
+    if (at >= (end.lanes.get(node)?.unknownFrom ?? Infinity)) return null;
     const own = stretch.steps.findLast(({ step: { first } }) => first.node === node && first.at <= at);
-    const isLatest = !stretch.steps.findLast(({ step: { first } }) => first.node === node && first.at > at);
-    if (isLatest && end.lanes.get(node)?.clock === null) return null;
     const { clock = {} } = own?.step ?? stretch.start.lanes.get(node) ?? {};
     return clock;
   }

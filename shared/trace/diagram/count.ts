@@ -189,7 +189,7 @@ class Count {
       if (clock !== null) this.#counted({ first, told, clock, hasArrow }, this.#now);
     }
     if (clock !== before.clock || memory !== before.memory)
-      lanes.set(first.node, { ...before, clock, memory });
+      lanes.set(first.node, { ...(clock === null && { unknownFrom: first.at }), ...before, clock, memory });
     this.#noteSends(step, told, clock);
   }
 

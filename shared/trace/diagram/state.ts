@@ -9,6 +9,8 @@ import type { KeyName } from "./rules.ts";
 export interface Lane {
   /** That of its latest counted step. Null after a gap, which may hide such steps. */
   readonly clock: VectorClock | null;
+  /** The time from which the clock is null. */
+  readonly unknownFrom?: TimeMs;
   /** Its counted messages that a fault in force has stopped. Their repetitions are not drawn. */
   readonly stopped: readonly string[];
   /** See `StepFacts`. */

@@ -16,32 +16,42 @@ import { modelAt } from "../../../../shared/trace/state/model.ts";
 import { sweepSeeds } from "../../../sweep.ts";
 import { imported, span } from "../../formats/import/spans/spans.ts";
 import { recorded } from "../../trace/events.ts";
+import { unfilteredStory } from "../../improvised/clocks/check.ts";
 import { historyOf, pictureOfRow, picturesOf } from "../../improvised/picture.ts";
 import { truthAt } from "../../improvised/replicas/simulated.ts";
 import { improvise, type Session } from "../../improvised/session.ts";
 
-/** Goes back from the node's marks up to a moment. It reads no clock. */
+/** Goes back from the node's marks up to a moment, along the arrows that the diagram clock counts. It reads no clock. */
 function walkBack({ marks, arrows }: Story, node: NodeId, at: number): Set<Mark> {
   const reached = new Set(marks.filter((mark) => mark.node === node && mark.events[0]!.at <= at));
   for (const mark of reached) {
     for (const other of marks) if (other.node === mark.node && other.x < mark.x) reached.add(other);
+    if (mark.diagramClock === undefined || mark.events[0]!.op === "membership") continue;
     for (const { from, to } of arrows) if (to === mark) reached.add(from);
   }
   return reached;
 }
 
 function checkPasts(session: Session): void {
-  const draw = drawFrom(session.seed);
+  const [draw, whole] = [drawFrom(session.seed), unfilteredStory(historyOf(session))];
   let partial = 0;
   for (const { story, given } of picturesOf(session).filter((each) => each.story.marks.length > 0))
     for (const node of draw.shuffled(story.nodes).slice(0, 3)) {
       const at = draw.one(story.columns).at - draw.one([0, 0.001]);
-      const [past, reached] = [causalPastOf(story, node, at)!, walkBack(story, node, at)];
-      expect(story.marks.map(past.includes)).toEqual(story.marks.map((mark) => reached.has(mark)));
-      expect(story.nodes.map((lane) => past.mark?.clock[lane] ?? 0)).toEqual(
-        story.nodes.map((lane) => [...reached].filter((mark) => mark.node === lane).length),
+      const [past, walked] = [causalPastOf(story, node, at)!, walkBack(whole, node, at)];
+      // The picture of a row hides other keys, and has the same past.
+      const counted = story.marks.filter(({ diagramClock }) => diagramClock !== undefined);
+      expect(counted.map(past.includes)).toEqual(
+        counted.map(({ lead }) => walked.has(whole.markOf.get(lead.id)!)),
       );
-      if (reached.size > 0 && reached.size < story.marks.length) partial += 1;
+      if (counted.length > 0 && past.mark !== undefined)
+        expect(whole.nodes.map((lane) => past.mark!.diagramClock![lane] ?? 0)).toEqual(
+          whole.nodes.map(
+            (lane) => [...walked].filter((mark) => mark.node === lane && mark.diagramClock).length,
+          ),
+        );
+      const reached = new Set(story.marks.filter(past.includes));
+      if (counted.some(past.includes) && !counted.every(past.includes)) partial += 1;
 
       const { layers, ways, labels } = sceneOf({ ...given, past }).picture;
       for (const line of labels.flatMap(({ label }) => label.lines))
