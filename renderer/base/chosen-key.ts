@@ -9,6 +9,7 @@ export const useAskedWhy = create<{ readonly key: string | null }>()(() => ({ ke
 export function openWhy(key: string): void {
   useAskedWhy.setState({ key });
   openKey(key, false);
+  labStore.setState(({ subject }) => ({ subject: subject && { ...subject, isConflict: true } }));
 }
 
 /** Selects a key and opens the view with all its replicas. */

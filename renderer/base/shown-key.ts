@@ -6,14 +6,10 @@ import { isByHandAt } from "../../shared/trace/hand.ts";
 import { copiesAt } from "../../shared/trace/keys/copies.ts";
 import type { SessionModel } from "../../shared/trace/state/model.ts";
 import type { KeyCopies } from "../../shared/trace/keys/versions.ts";
+import type { NamedKey } from "../../shared/trace/search/subject.ts";
+import { paletteOf } from "../../shared/pictures/story/followed.ts";
 import { valueLabel } from "../../shared/pictures/story/labels.ts";
 import { shownNodes } from "./nodes.ts";
-
-/** A strong key and an eventual key of the same name are two keys. */
-export interface NamedKey {
-  readonly key: Key;
-  readonly isStrong: boolean;
-}
 
 export interface ShownKey extends NamedKey {
   readonly copies: KeyCopies;
@@ -33,6 +29,7 @@ export function shownKey(
 ): ShownKey {
   const reader = readerOf(eventLog);
   const nodes = shownNodes(model).map(({ node }) => node);
+  const palette = paletteOf(eventLog, { key, isStrong });
   if (isStrong)
     return {
       key,
@@ -41,10 +38,11 @@ export function shownKey(
       copies: {
         ...(reader.strongCopiesAt(eventLog, model, key, at) ?? noCopies),
         ...(isByHandAt(eventLog, at) && { isByHand: true }),
+        palette,
       },
     };
   const owners = reader.ownersOf(model, nodes, key);
-  return { key, isStrong, owners, copies: known ?? copiesAt(eventLog, key, at, owners) };
+  return { key, isStrong, owners, copies: { ...(known ?? copiesAt(eventLog, key, at, owners)), palette } };
 }
 
 /** For a version at that moment: its version vector, tag, or term and index. */

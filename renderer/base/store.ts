@@ -18,6 +18,7 @@ import { carriesDataIn } from "../../shared/trace/order/data-messages.ts";
 import { EventLog, type Opening } from "../../shared/trace/event-log.ts";
 import { subjectOfKey } from "../../shared/trace/clients/latest-request.ts";
 import type { Subject } from "../../shared/trace/search/subject.ts";
+import type { KeyChoice } from "../../shared/pictures/story/followed.ts";
 import type { Files } from "./host/files.ts";
 import { isKindPlace, type PlaceName } from "./places.ts";
 import { firstPrefs, type Prefs, type Theme } from "./prefs.ts";
@@ -34,6 +35,8 @@ export type Selection =
 export interface ChosenSubject extends Subject {
   /** The id of its row in the outline, if it was chosen there. */
   readonly row: string | null;
+  /** True for a conflict: the story draws its key alone. */
+  readonly isConflict?: boolean;
 }
 
 /** "live" shows what the lab does now, "recorded" a session from a file. */
@@ -125,6 +128,8 @@ export interface LabStore extends Prefs {
   readonly subject: ChosenSubject | null;
   /** True when the latest request may be one of the load, although the user has sent one. */
   readonly followsLoad: boolean;
+  /** Which of the user's keys the story draws beside the subject's. */
+  readonly keyChoice: KeyChoice;
   readonly selection: Selection | null;
   /** The node whose perspective the timeline and the map show; null for the whole cluster. */
   readonly seenBy: NodeId | null;
@@ -260,7 +265,8 @@ export const isSimulated = ({ isSite, mode, eventLog }: LabStore): boolean =>
 /** Leaves the span of the chosen subject, with its marks and its explanation. Its key stays. */
 function withoutSpan({ subject }: LabStore): Partial<LabStore> {
   if (subject?.span == null) return {};
-  const kept = subject.key === null ? null : { ...subject, request: null, span: null, row: null };
+  const kept =
+    subject.key === null ? null : { ...subject, request: null, span: null, row: null, isConflict: false };
   return { subject: kept, marked: new Set(), isAsking: false };
 }
 
@@ -303,6 +309,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   subject: null,
   followsLoad: false,
   eventClock: null,
+  keyChoice: "recent",
   selection: null,
   seenBy: null,
   anchor: null,

@@ -10,9 +10,13 @@ import {
   subjectOfEvent,
   subjectOfKey,
 } from "../../shared/trace/clients/latest-request.ts";
+import { followedKeys, type KeyChoice } from "../../shared/pictures/story/followed.ts";
+import type { FollowedKey } from "../../shared/pictures/story/types.ts";
+import { isLocal } from "../../shared/events/typed.ts";
 import { shownRow } from "../../shared/pictures/story/scope.ts";
 import { isSameJson } from "../../shared/text/canonical.ts";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { noSubject, type Subject } from "../../shared/trace/search/subject.ts";
 import { usePointed } from "./pointed.ts";
 import { currentOutline } from "./session/use-outline.ts";
@@ -35,6 +39,52 @@ export function subjectOf(state: LabStore, taught = usePointed.getState().keys):
 export function useSubject(): Subject {
   const taught = usePointed(({ keys }) => keys);
   return useLab(useShallow((state) => subjectOf(state, taught)));
+}
+
+/**
+ * The keys that the story of this event log follows until that moment. A conflict and a lesson have only the subject's.
+ * Otherwise the keys of the chosen row and of the compared event stay, so that a selection takes none away.
+ */
+export function followedKeysOf(
+  state: LabStore,
+  subject: Subject,
+  eventLog: EventLog,
+  until: TimeMs | null,
+): FollowedKey[] {
+  const { subject: chosen, anchor, cursor, following, stoppedAt, keyChoice } = state;
+  if (subject.key === null) return [];
+  const isAlone =
+    (chosen?.isConflict === true && chosen.key === subject.key) || usePointed.getState().keys.length > 0;
+  const compared = eventLog.event(anchor ?? 0);
+  const others = isAlone ? [] : [compared && subjectOfEvent(eventLog, compared), chosen];
+  const now = cursor ?? (following ? eventLog.last : stoppedAt);
+  return followedKeys(eventLog, {
+    choice: isAlone ? [] : keyChoice,
+    pinned: [subject, ...others].flatMap((each) =>
+      each?.key == null ? [] : { key: each.key, isStrong: each.isStrong },
+    ),
+    until,
+    // Among busy clients, the followed request stays for a while, and so do the keys.
+    at: latestRequest(eventLog, now)?.at ?? now,
+  });
+}
+
+/** Chooses the keys that the story draws, also beside a conflict. */
+export function drawKeys(keyChoice: KeyChoice): void {
+  labStore.setState(({ subject }) => ({
+    keyChoice,
+    subject: subject?.isConflict === true ? { ...subject, isConflict: false } : subject,
+  }));
+}
+
+/** Adds a key to those that the user has listed. */
+export function keepKey(key: string, isStrong?: boolean): void {
+  const { keyChoice } = labStore.getState();
+  if (typeof keyChoice === "string") return;
+  if (!keyChoice.some((each) => each.key === key && each.isStrong === isStrong))
+    labStore.setState({
+      keyChoice: [...keyChoice, { key: asKey(key), ...(isStrong !== undefined && { isStrong }) }],
+    });
 }
 
 /** The time of the chosen row, until the user moves the cursor away from the end of its span. */
@@ -61,8 +111,18 @@ export function followAllRequests(): void {
 
 /** Shows the span of a subject, and the cluster as it was at its end. */
 export function chooseSubject(subject: ChosenSubject, marked: readonly number[]): void {
-  const { setCursor, showSpan } = labStore.getState();
-  labStore.setState({ ...nothingSelected(), subject, marked: new Set(marked), search: "", unfolding: false });
+  const { eventLog, setCursor, showSpan } = labStore.getState();
+  const isConflict = eventLog
+    .withIds(marked)
+    .some((event) => event.key === subject.key && isLocal(event, "conflict", "discarded"));
+  const chosen = isConflict || subject.isConflict === true ? { ...subject, isConflict } : subject;
+  labStore.setState({
+    ...nothingSelected(),
+    subject: chosen,
+    marked: new Set(marked),
+    search: "",
+    unfolding: false,
+  });
   if (subject.span === null) return;
   setCursor(subject.span.to);
   showSpan(subject.span.from, subject.span.to);
@@ -116,6 +176,7 @@ export function followDowntimes(): void {
 export function followRequest(key: string): void {
   const { eventLog, showPresent } = labStore.getState();
   chooseKey(hasBusyClients(eventLog) ? key : null);
+  keepKey(key);
   showPresent();
 }
 

@@ -8,12 +8,13 @@ import type { SessionModel } from "../../shared/trace/state/model.ts";
 import { eventsOfKey, holdingsOf } from "../../shared/trace/search/subjects.ts";
 import type { KeyCopies } from "../../shared/trace/keys/versions.ts";
 import { subjectOfKey } from "../../shared/trace/clients/latest-request.ts";
+import type { NamedKey } from "../../shared/trace/search/subject.ts";
 import { useSubject } from "../base/subject.ts";
 import { usePointed } from "../base/pointed.ts";
 import { scheduleInWindow } from "../base/schedule.ts";
 import { useLab } from "../base/store.ts";
 import { useKeyPast } from "../base/use-key-past.ts";
-import { type NamedKey, type ShownKey, shownKey } from "../base/shown-key.ts";
+import { type ShownKey, shownKey } from "../base/shown-key.ts";
 
 /** The subject's key, or all keys of a lesson if it is one of them. */
 export function useShownKeys(): readonly NamedKey[] {

@@ -6,8 +6,28 @@ import type { ViewId } from "../base/view.ts";
 
 const storageKey = "lightcone.subject.1";
 
-function keptOf({ session, eventLog, subject, cursor, selection, anchor, marked, view }: LabStore) {
-  return { session, first: eventLog.first, subject, cursor, selection, anchor, marked: [...marked], view };
+function keptOf({
+  session,
+  eventLog,
+  subject,
+  cursor,
+  selection,
+  anchor,
+  marked,
+  view,
+  keyChoice,
+}: LabStore) {
+  return {
+    session,
+    first: eventLog.first,
+    subject,
+    cursor,
+    selection,
+    anchor,
+    marked: [...marked],
+    view,
+    keyChoice,
+  };
 }
 
 /** Must be called once. */
@@ -18,8 +38,9 @@ export function keepSubjectOverReloads(viewIds: readonly ViewId[]): void {
     if (session !== kept.session || eventLog.size === 0 || eventLog.first !== kept.first || loading !== null)
       return;
     stop();
-    const { subject, marked, cursor, selection, anchor } = kept;
+    const { subject, marked, cursor, selection, anchor, keyChoice = "recent" } = kept;
     if (subject !== null) chooseSubject(subject, marked);
+    labStore.setState({ keyChoice });
     if (cursor !== null) setCursor(cursor);
     if (selection !== null) labStore.setState({ selection, anchor });
     if (viewIds.includes(kept.view ?? "")) labStore.setState({ view: kept.view });

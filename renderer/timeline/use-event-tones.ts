@@ -3,6 +3,7 @@ import { useMemo } from "react";
 import { styleOf } from "../../shared/kinds/stories.ts";
 import { choose } from "../../shared/pictures/story/choose.ts";
 import { type EventTones, eventTonesOf } from "../../shared/pictures/story/event-tones.ts";
+import { followedKeys } from "../../shared/pictures/story/followed.ts";
 import { storyOf } from "../../shared/pictures/story/story.ts";
 import { eventsOfKey } from "../../shared/trace/search/subjects.ts";
 import { selectedEvent, useLab } from "../base/store.ts";
@@ -23,6 +24,8 @@ export function useEventTones(): EventTones | null {
   const count = useMemo(() => (key === null ? 0 : eventsOfKey(eventLog, key).length), [eventLog, key, model]);
   return useMemo(() => {
     if (key === null || count === 0 || !styleOf(eventLog).followsKeys) return null;
-    return eventTonesOf(key, storyOf(eventLog, choose(eventLog, { keys: [key], isStrong, until, around })));
+    const followed = followedKeys(eventLog, { choice: [], pinned: [{ key, isStrong }], until });
+    const chosen = choose(eventLog, { keys: [key], isStrong, followed, until, around });
+    return eventTonesOf(key, storyOf(eventLog, chosen));
   }, [eventLog, key, isStrong, until, around, count]);
 }

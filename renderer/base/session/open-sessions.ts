@@ -155,6 +155,7 @@ export class OpenSessions implements Readings {
       following: true,
       subject: null,
       followsLoad: false,
+      keyChoice: "recent",
       selection: null,
       seenBy: null,
       anchor: null,

@@ -10,7 +10,9 @@ import { styleOf } from "../../../shared/kinds/stories.ts";
 import { choose } from "../../../shared/pictures/story/choose.ts";
 import type { Chosen } from "../../../shared/pictures/story/chosen.ts";
 import { withEventClock } from "../../../shared/pictures/story/counted.ts";
+import { bandedMax, withFollowed } from "../../../shared/pictures/story/followed.ts";
 import { scopeOf } from "../../../shared/pictures/story/scope.ts";
+import { drawnKeys } from "../../../shared/pictures/story/hidden-requests.ts";
 import { isSameStory, storyOf } from "../../../shared/pictures/story/story.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";
 import { labLane, type RecordedEvent } from "../../../shared/events/event.ts";
@@ -22,7 +24,7 @@ import { type Trace, traceAround } from "../../../shared/trace/imported/traces.t
 import { isLocal } from "../../../shared/events/typed.ts";
 import { listMoment, useWaiting } from "../../actions/waiting.ts";
 import { showsDemonstration } from "../../base/demonstration.ts";
-import { useSubject } from "../../base/subject.ts";
+import { followedKeysOf, useSubject } from "../../base/subject.ts";
 import { useFollowedTrace } from "../../base/session/imported.ts";
 import { useByHand } from "../../base/offers.ts";
 import { usePointed } from "../../base/pointed.ts";
@@ -119,8 +121,10 @@ function signatureOf(eventLog: EventLog, chosen: Chosen): string {
   return [keys, events.length, first, last, ended.length, [...asked], faults, known, others].join("|");
 }
 
-function isHurried({ marks }: Story, state: LabStore): boolean {
-  const earliest = marks.filter(({ lead }) => isRequest(lead)).at(-hurriedCount);
+function isHurried({ marks, key, keys }: Story, state: LabStore): boolean {
+  const earliest = marks
+    .filter(({ lead }) => isRequest(lead) && (keys === undefined || lead.key === key))
+    .at(-hurriedCount);
   return (
     isGoingOn(state) && state.following && state.eventLog.last - (earliest?.lead.at ?? -Infinity) < heldMs
   );
@@ -128,7 +132,9 @@ function isHurried({ marks }: Story, state: LabStore): boolean {
 
 function aboutOf(eventLog: EventLog, chosen: Chosen, isHeld: boolean): string {
   const pace = isHeld ? [`a new picture every ${heldMs / 1000} s`] : [];
-  return (styleOf(eventLog).about?.(eventLog, chosen, pace) ?? pace).join(" · ");
+  const { length } = chosen.followed ?? [];
+  const bands = length > bandedMax ? [`bands for ${bandedMax} of ${length} keys`] : [];
+  return [...bands, ...(styleOf(eventLog).about?.(eventLog, chosen, pace) ?? pace)].join(" · ");
 }
 
 /**
@@ -163,9 +169,11 @@ export function useStory(
   const eventClock = useLab((state) => state.eventClock ?? "diagram");
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const built = useRef<Built | null>(null);
-  useKeyPast(subject.key === null ? [] : [subject.key]);
   // The story depends on these. It reads them from the store when it is built.
   useLab(({ eventLog }) => eventLog);
+  useLab(({ keyChoice }) => keyChoice);
+  useLab((state) => state.subject);
+  useLab((state) => state.following);
   useLab((state) => `${askedOf(state).slice(0, 3).join()} ${state.marked.size} ${untilOf(state)}`);
 
   const build = useMemo(
@@ -173,7 +181,10 @@ export function useStory(
       (mustCheck = false): Built => {
         const state = labStore.getState();
         const eventLog = toldOf(state);
-        const scope = scopeOf(eventLog, subject);
+        const scope = withFollowed(
+          scopeOf(eventLog, subject),
+          followedKeysOf(state, subject, eventLog, untilOf(state)),
+        );
         const also = [...askedOf(state), ...(matches.size <= 12 ? matches : [])].filter(
           (id) => eventLog.event(id)?.node !== labLane,
         );
@@ -242,5 +253,7 @@ export function useStory(
   }, []);
 
   // oxlint-disable-next-line react/refs
-  return (built.current = build());
+  const shown = (built.current = build());
+  useKeyPast(drawnKeys(shown.story, subject).map(({ key }) => key));
+  return shown;
 }

@@ -9,15 +9,17 @@ import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { type EventLog, naturalOrder, timeOrder } from "../../trace/event-log.ts";
 import { subjectOfEvent } from "../../trace/clients/latest-request.ts";
 import { isReply, isRequest, requestOf } from "../../trace/clients/requests.ts";
-import type { Subject } from "../../trace/search/subject.ts";
+import type { Subject, TimeSpan } from "../../trace/search/subject.ts";
 import { eventsOfRequest } from "../../trace/search/subjects.ts";
 import { traceAround } from "../../trace/imported/traces.ts";
 import { fieldOf, isLab } from "../../events/typed.ts";
 import { choose } from "../story/choose.ts";
-import { type Chosen, withOtherEnds } from "../story/chosen.ts";
+import { type Chosen, type Scope, withOtherEnds } from "../story/chosen.ts";
+import { withFollowed } from "../story/followed.ts";
 import { busyNodes } from "../story/picture/rows.ts";
 import { scopeOf, shownRow } from "../story/scope.ts";
 import type { Story } from "../story/types.ts";
+import { episodeKeys } from "./episode-keys.ts";
 import { leftOutSentences } from "./left-out.ts";
 import { keysOf, type StorySource, storyOfChosen } from "./story.ts";
 import { counted } from "../../text/phrases.ts";
@@ -28,8 +30,11 @@ const namedMax = 60;
 const usualEventsMax = 120;
 const idleNamedMax = 4;
 
-/** All that the window draws in the episode's time, and the events of nodes that its account names. */
-function chooseFor(eventLog: EventLog, example: Episode["example"], { steps }: Account) {
+/**
+ * All that the window draws in the episode's time, and the events of nodes that its account names. The user's other keys
+ * are drawn only if all of it then has at most `eventsMax` events, and never beside a conflict.
+ */
+function chooseFor(eventLog: EventLog, example: Episode["example"], { steps }: Account, eventsMax: number) {
   // The account of a kill or a restart names all peers and keys, and its picture only a few.
   const told = example.subject.downtime === undefined ? eventsIn(steps) : [];
   const named = [...new Set([...example.events, ...told])]
@@ -48,23 +53,30 @@ function chooseFor(eventLog: EventLog, example: Episode["example"], { steps }: A
   const ends = trace === undefined ? [] : [trace.events[0]!, trace.events.at(-1)!];
   const times = [...own, ...[...named, ...requestEnds, ...ends].map(({ at }) => at)];
   const span = { from: Math.min(...times), to: Math.max(...times) };
-  const all = choose(eventLog, {
+  const scope: Scope = {
     ...scopeOf(eventLog, { ...subject, span }),
     traces: trace === undefined ? [] : [trace],
     until: span.to,
     around: Math.max(example.at, ...[...named, ...requestEnds].map(({ at }) => at)),
     also: named.map(({ id }) => id),
-  });
+  };
+  const followed = example.kind === "conflict" ? [] : episodeKeys(eventLog, subject, span);
+  const several = followed.length === 0 ? null : chosenIn(eventLog, withFollowed(scope, followed), span);
+  const fits = several !== null && several.events.length <= eventsMax;
+  return { named, whole: fits ? several : chosenIn(eventLog, scope, span) };
+}
+
+function chosenIn(eventLog: EventLog, scope: Scope, span: TimeSpan): Chosen {
+  const all = choose(eventLog, scope);
   // A copy that arrives in this time would come from nowhere without its send.
   const sends = all.events
     .filter(
       ({ at, type, key }) =>
-        at >= span.from && type === "receive" && key === all.keys[0] && key !== undefined,
+        at >= span.from && type === "receive" && key !== undefined && all.keys.includes(key),
     )
     .flatMap(({ message }) => eventLog.send(message!) ?? []);
   const from = Math.min(span.from, ...sends.map(({ at }) => at));
-  const events = all.events.filter(({ at }) => at >= from);
-  return { named, whole: { ...all, from, events } };
+  return { ...all, from, events: all.events.filter(({ at }) => at >= from) };
 }
 
 /** A wipe has no key of its own, so its diagram follows the first one that its account names. */
@@ -125,7 +137,7 @@ export function episodeSource(
 ): StorySource {
   const { eventLog } = inquiry;
   const example = shownRow(eventLog, episode.example);
-  const { named, whole } = chooseFor(eventLog, example, account);
+  const { named, whole } = chooseFor(eventLog, example, account, eventsMax);
   const { from, to } = whole;
   const events = thinned(eventLog, whole.events, named, example, eventsMax);
   const kept = new Set(events);
@@ -141,7 +153,9 @@ export function episodeSource(
     newFrom: events[0] ? { ...events[0], id: Math.min(...events.map(({ id }) => id)) - 1 } : null,
   };
   const leftOut = [
-    ...whole.keys.map((key) => `The diagram follows the key ${key}.`),
+    ...(whole.keys.length === 0
+      ? []
+      : [`The diagram follows the ${whole.keys.length === 1 ? "key" : "keys"} ${listed(whole.keys)}.`]),
     ...(dropped === 0
       ? []
       : [`Left out for lack of room: ${counted(dropped, "more event")} in this period.`]),

@@ -1,10 +1,12 @@
 /** The clients' requests as bars. That of a request which one step takes and answers has no length. */
 import type { RequestId } from "../../ids.ts";
+import { oncePer } from "../../memoise.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { isReply, isRequest, requestOf } from "../../trace/clients/requests.ts";
 import { fieldOf } from "../../events/typed.ts";
 import type { StoryStyle } from "./style.ts";
 import type { Bar, Mark, Story, Value } from "./types.ts";
+import type { StoryValues } from "./key-values.ts";
 import { heldAt, type Values } from "./values.ts";
 import { readValues } from "./labels.ts";
 import { quorumLabel } from "./quorum.ts";
@@ -12,7 +14,7 @@ import { quorumLabel } from "./quorum.ts";
 /** `unanswered`: see unanswered.ts. */
 export function barsOf(
   { marks, faults }: Pick<Story, "marks" | "faults">,
-  values: Values,
+  { all: values, of }: StoryValues,
   unanswered: ReadonlyMap<RequestId, RecordedEvent>,
   style: StoryStyle,
   awaitedBy: (request: RecordedEvent) => string | undefined,
@@ -33,7 +35,9 @@ export function barsOf(
     faults.find(
       (fault) => (fault.kind === "down" || fault.kind === "gap") && fault.node === node && fault.from > x,
     );
-  const known = [...values.changes.values()].flat().flatMap((change) => change.values);
+  const knownOf = oncePer(({ changes }: Values) =>
+    [...changes.values()].flat().flatMap((change) => change.values),
+  );
   return marks.flatMap((asked): Bar[] => {
     const { request, label } = asked;
     if (request === null || label === null || !isRequest(asked.lead)) return [];
@@ -74,6 +78,7 @@ export function barsOf(
     }
     const [read, ...others] = readValues(reply, values.shorten) ?? [];
     const isRead = (value: Value) => value.text === read && others.length === 0;
+    const own = of(asked.lead).values;
     return [
       {
         ...bar,
@@ -83,7 +88,7 @@ export function barsOf(
         text: `${label}: ${style.outcome(reply, values.shorten)}`,
         ...(style.briefOutcome && { result: style.briefOutcome(reply) }),
         quorum: quorumLabel(asked.lead, reply),
-        value: asked.value ?? heldAt(values, reply).find(isRead) ?? known.findLast(isRead) ?? null,
+        value: asked.value ?? heldAt(own, reply).find(isRead) ?? knownOf(own).findLast(isRead) ?? null,
       },
     ];
   });

@@ -16,7 +16,7 @@ import { isRestated } from "../../trace/state/present.ts";
 import { tracesOf } from "../../trace/imported/traces.ts";
 import { detailOf } from "../../events/typed.ts";
 import { handledEvents, recordedWaiting } from "./by-hand.ts";
-import { type Chosen, type Plot, type Scope, type Take, withOtherEnds } from "./chosen.ts";
+import { type Chosen, type Plot, type Scope, scopesByKey, type Take, withOtherEnds } from "./chosen.ts";
 import { isForeign } from "../../trace/steps.ts";
 
 /** So many events of each kind are chosen on either side of the moment: a few screens. */
@@ -92,14 +92,26 @@ export function choose(eventLog: EventLog, scope: Scope): Chosen {
             .flatMap((event) => withOtherEnds(eventLog, event)),
         };
   const oldest = eventLog.all[0]?.id ?? 0;
-  const ofKeys = keys
-    .flatMap((key) => take(eventsOfKey(eventLog, key)))
-    .filter(
-      (event) => isStrong === undefined || (style.isOfStrongKey?.(eventLog, event) ?? isStrong) === isStrong,
-    );
-  const main = [...ofKeys, ...plot.events].filter((event) => event.id >= oldest && style.tells(event));
-  const context = style.context?.(eventLog, search, main) ?? [];
-  const handled = style.followsKeys ? handledEvents(eventLog, search) : [];
+  const parts = scopesByKey({ ...scope, keys }).map((part) => {
+    const own = style.followsKeys ? { ...search, ...part } : search;
+    const ofKeys = part.keys
+      .flatMap((key) => take(eventsOfKey(eventLog, key)))
+      .filter(
+        (event) =>
+          part.isStrong === undefined ||
+          (style.isOfStrongKey?.(eventLog, event) ?? part.isStrong) === part.isStrong,
+      );
+    const main = [...ofKeys, ...plot.events].filter((event) => event.id >= oldest && style.tells(event));
+    const context = style.context?.(eventLog, own, main) ?? [];
+    return { main, context, handled: style.followsKeys ? handledEvents(eventLog, own) : [] };
+  });
+  const [main, context, handled] = [
+    parts.flatMap((part) => part.main),
+    parts.flatMap((part) => part.context),
+    parts.flatMap((part) => part.handled),
+  ];
+  // Several keys together get no more room than one.
+  if (parts.length > 1) take([...new Set(main)].sort(timeOrder));
   const all = bandsUntil(bands(eventLog), until ?? Number.POSITIVE_INFINITY);
   // One act may change all links at once.
   if (!isWhole) bounds.take([...new Set(all.map(({ from }) => from))], bandsMax, (at) => at);
@@ -125,6 +137,7 @@ export function choose(eventLog: EventLog, scope: Scope): Chosen {
     ...plot,
     keys,
     isStrong,
+    followed: scope.followed,
     isThorough: scope.isThorough,
     showsOrders: span !== null,
     events,

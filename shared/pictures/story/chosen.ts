@@ -7,13 +7,15 @@ import type { TimeSpan } from "../../trace/search/subject.ts";
 import type { Trace } from "../../trace/imported/traces.ts";
 import type { ValueTone } from "./tones.ts";
 import type { CountedStep } from "../../trace/diagram/count.ts";
-import type { Breach, EventClock, Mark, ShownClocks, Waiting } from "./types.ts";
+import type { Breach, EventClock, FollowedKey, Mark, ShownClocks, Waiting } from "./types.ts";
 
 export interface Scope {
   /** The keys whose requests are drawn. The lanes show the values of the first one. */
   readonly keys: readonly Key[];
   /** Whether the strong keys of these names are meant, or the eventual ones. Without it, the requests of both are drawn. */
-  readonly isStrong?: boolean;
+  readonly isStrong?: boolean | undefined;
+  /** Those among `keys` whose values are shown, if not just the first. They may be strong and eventual ones. */
+  readonly followed?: readonly FollowedKey[] | undefined;
   /** The story has all of this time, however much has happened in it. */
   readonly span?: TimeSpan | null;
   /** Of an imported session, only these traces are drawn. Without any, all of it is. */
@@ -51,6 +53,7 @@ export interface Chosen {
   readonly keys: readonly Key[];
   /** See `Scope`. */
   readonly isStrong?: boolean | undefined;
+  readonly followed?: readonly FollowedKey[] | undefined;
   readonly isThorough?: boolean | undefined;
   readonly waiting?: readonly Waiting[] | undefined;
   readonly clocks?: ShownClocks | undefined;
@@ -101,6 +104,18 @@ export interface Chosen {
   readonly turnsAtMarks?: boolean;
   /** The least length of the bar that a reply ends, on the axis. */
   readonly barRoom?: (reply: RecordedEvent) => number;
+}
+
+type KeyScope = Pick<Chosen, "keys" | "isStrong" | "followed">;
+
+/** A story of several followed keys is the union of the stories of these scopes. */
+export function scopesByKey({ keys, isStrong, followed = [] }: KeyScope): KeyScope[] {
+  if (followed.length < 2) return [{ keys, isStrong }];
+  const others = keys.filter((key) => !followed.some((each) => each.key === key));
+  return [
+    ...followed.map((each) => ({ keys: [each.key], isStrong: each.isStrong })),
+    ...(others.length === 0 ? [] : [{ keys: others, isStrong }]),
+  ];
 }
 
 /** Takes so many events of a list on either side of the moment that is looked at: by default, a few screens. */

@@ -3,13 +3,15 @@ import type { RecordedEvent } from "../../events/event.ts";
 import { countedSteps, hasDiagramClock } from "../../trace/diagram/clocks.ts";
 import { type KeyName, keyName } from "../../trace/diagram/rules.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
-import type { Chosen } from "./chosen.ts";
+import { type Chosen, scopesByKey } from "./chosen.ts";
 import type { EventClock } from "./types.ts";
 
-const namesOf = ({ keys, isStrong }: Chosen): ReadonlySet<KeyName> =>
+const namesOf = (chosen: Chosen): ReadonlySet<KeyName> =>
   new Set(
-    keys.flatMap((key) =>
-      (isStrong === undefined ? [true, false] : [isStrong]).map((sort) => keyName(key, sort)),
+    scopesByKey(chosen).flatMap(({ keys, isStrong }) =>
+      keys.flatMap((key) =>
+        (isStrong === undefined ? [true, false] : [isStrong]).map((sort) => keyName(key, sort)),
+      ),
     ),
   );
 

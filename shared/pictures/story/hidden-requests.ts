@@ -1,23 +1,24 @@
 /** Counts the requests that a story leaves out because they are for other keys. Each request is indexed once. */
 import type { RecordedEvent } from "../../events/event.ts";
 import type { TimeMs } from "../../ids.ts";
-import { styleOf } from "../../kinds/stories.ts";
 import { oncePer } from "../../memoise.ts";
 import { allRequests, arrives, countUntil } from "../../trace/clients/latest-request.ts";
 import { beginsStrong } from "../../trace/clients/requests.ts";
 import { type EventLog, Following, insertSorted, joined, timeOrder } from "../../trace/event-log.ts";
-import type { Subject } from "../../trace/search/subject.ts";
+import type { NamedKey, Subject } from "../../trace/search/subject.ts";
+import { keyIdOf } from "./followed.ts";
 import type { Story } from "./types.ts";
 
-/** In a kind that has strong keys, a strong key and an eventual key of one name are two keys. */
-const nameOf = (eventLog: EventLog, key: string | null | undefined, isStrong: boolean): string =>
-  `${isStrong && styleOf(eventLog).isOfStrongKey !== undefined} ${key}`;
-
 const keyNameOf = (eventLog: EventLog, request: RecordedEvent): string =>
-  nameOf(eventLog, request.key, beginsStrong(request));
+  keyIdOf(eventLog, { key: request.key!, isStrong: beginsStrong(request) });
 
-export const isForSubject = (eventLog: EventLog, request: RecordedEvent, subject: Subject): boolean =>
-  keyNameOf(eventLog, request) === nameOf(eventLog, subject.key, subject.isStrong);
+export const isForKeys = (eventLog: EventLog, request: RecordedEvent, keys: readonly NamedKey[]): boolean =>
+  keys.some((each) => each.key === request.key && keyIdOf(eventLog, each) === keyNameOf(eventLog, request));
+
+/** The keys that the story of this subject follows. */
+export function drawnKeys({ keys }: Story, { key, isStrong }: Subject): readonly NamedKey[] {
+  return keys ?? (key === null ? [] : [{ key, isStrong }]);
+}
 
 const requestsByKey = oncePer((eventLog: EventLog) => {
   const lists = new Map<string, RecordedEvent[]>();
@@ -40,12 +41,16 @@ const requestsByKey = oncePer((eventLog: EventLog) => {
   };
 });
 
-/** The requests until `at` that are for another key than the subject's, and are not drawn all the same. */
+/** The requests until `at` that are for other keys than the followed ones, and are not drawn all the same. */
 export function hiddenRequests(eventLog: EventLog, subject: Subject, story: Story, at: TimeMs): number {
   if (story.key === null) return 0;
-  const own = requestsByKey(eventLog)(nameOf(eventLog, subject.key, subject.isStrong));
-  const drawn = story.marks.filter(
-    ({ lead }) => arrives(lead) && lead.at <= at && !isForSubject(eventLog, lead, subject),
+  const keys = drawnKeys(story, subject);
+  const own = keys.reduce(
+    (sum, each) => sum + countUntil(requestsByKey(eventLog)(keyIdOf(eventLog, each)), at),
+    0,
   );
-  return countUntil(allRequests(eventLog)(), at) - countUntil(own, at) - drawn.length;
+  const drawn = story.marks.filter(
+    ({ lead }) => arrives(lead) && lead.at <= at && !isForKeys(eventLog, lead, keys),
+  );
+  return countUntil(allRequests(eventLog)(), at) - own - drawn.length;
 }

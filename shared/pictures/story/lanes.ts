@@ -9,7 +9,15 @@ import type { Change, Values } from "./values.ts";
 /** Whether the bands say something about their nodes, and are not values that the nodes have. */
 export const hasWordBands = ({ bands }: Look): boolean => bands === "labels" || bands === "roles";
 
-export const idsOf = (values: readonly Value[]): string => values.map(({ id }) => id).join(" ");
+/** No two versions of a story have the same. */
+export const versionIdOf = ({ id, keyName }: Value): string =>
+  keyName === undefined ? id : `${keyName}: ${id}`;
+
+export const idsOf = (values: readonly Value[]): string => values.map(versionIdOf).join(" ");
+
+/** "milk", or in a story of several keys "cart: milk". */
+export const bandText = ({ text, keyName }: Value): string =>
+  keyName === undefined ? text : `${keyName}: ${text}`;
 
 /** A stretch that began before a gap ends there, because nobody knows how it went on. */
 export function untilGap<Stretch extends Interval & { readonly node: NodeId }>(

@@ -13,7 +13,7 @@ import { cutBy } from "./network-faults.ts";
 import type { Ends } from "./style.ts";
 import type { TimedFault } from "./timed.ts";
 import type { Arrow, DrawnFault, Mark, Stub } from "./types.ts";
-import { carriedBy, heldAt, type Values } from "./values.ts";
+import { carriedBy, heldAt, type KeyValues, type Values } from "./values.ts";
 import { writtenArrow } from "./written.ts";
 import { isHeld } from "../../trace/outside.ts";
 import { waitsByHand } from "../../trace/hand.ts";
@@ -105,13 +105,14 @@ function endingOf(
 function waitingStubs(
   from: Mark,
   send: RecordedEvent,
-  values: Values,
-  { waiting = [], keys }: Pick<Chosen, "waiting" | "keys">,
+  valuesOf: (send: RecordedEvent) => KeyValues,
+  waiting: Chosen["waiting"] = [],
 ): Stub[] {
   return waiting
     .filter(({ messageId }) => messageId === send.message)
     .map(({ id, messageId, label, words }) => {
-      const held = messageStyleOf(send).role === "copies" && send.key === keys[0] ? heldAt(values, send) : [];
+      const { key, values } = valuesOf(send);
+      const held = messageStyleOf(send).role === "copies" && send.key === key ? heldAt(values, send) : [];
       return {
         from,
         fate: "under way",
@@ -129,13 +130,13 @@ export function stubsOf(
   eventLog: EventLog,
   from: Mark,
   sends: readonly RecordedEvent[],
-  values: Values,
-  chosen: Pick<Chosen, "until" | "hides" | "complete" | "accented" | "keys" | "waiting">,
+  valuesOf: (send: RecordedEvent) => KeyValues,
+  chosen: Pick<Chosen, "until" | "hides" | "complete" | "accented" | "waiting">,
   faults: readonly Obstacle[],
 ): Stub[] {
   const style = styleOf(eventLog);
   const obstacles = faults.filter(({ fault }) => (fault.to ?? Infinity) > from.x);
-  const waiting = sends.flatMap((send) => waitingStubs(from, send, values, chosen));
+  const waiting = sends.flatMap((send) => waitingStubs(from, send, valuesOf, chosen.waiting));
   const endings = sends.flatMap((send) => {
     if (waiting.some(({ events }) => events[0] === send)) return [];
     const ending = endingOf(eventLog, send, chosen, obstacles);
@@ -145,6 +146,7 @@ export function stubsOf(
     [
       fate,
       chosen.accented?.includes(send),
+      carriedBy(send, valuesOf(send).values)?.keyName,
       Math.max(from.x, cause?.from ?? from.x),
       // One step of an algorithm or a program may say different things to different nodes.
       style.look.messagesMatterAlike && style.messageWords(send, eventLog).label,
@@ -159,7 +161,7 @@ export function stubsOf(
       ...(hasArrived === true && { hasArrived }),
       receivers: [...new Set(same.map((each) => each.send.peer as NodeId))].sort(naturalOrder),
       events: same.map(({ event }) => event),
-      value: carriedBy(send, values),
+      value: carriedBy(send, valuesOf(send).values),
       ...style.messageWords(send, eventLog),
     };
   });

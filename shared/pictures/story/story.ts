@@ -8,12 +8,12 @@
  * Those clocks belong to the picture, as a lesson's do. The window shows the clocks of the events instead (counted.ts).
  */
 import { lacksMessages } from "../../trace/imported/highlights.ts";
-import type { Key, NodeId, TimeMs } from "../../ids.ts";
+import type { NodeId } from "../../ids.ts";
 import { styleOf } from "../../kinds/stories.ts";
 import { isSameJson } from "../../text/canonical.ts";
+import { listed } from "../../text/listed.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { wasByHand } from "../../trace/hand.ts";
-import { blindSpot } from "../../trace/gaps.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { bySides, byZones } from "../../trace/faults/sides.ts";
 import { laneName } from "../../trace/imported/sketched.ts";
@@ -26,8 +26,8 @@ import { withListedName } from "./by-hand.ts";
 import { nodesOf } from "./choose.ts";
 import type { Chosen } from "./chosen.ts";
 import { faultsOf } from "./faults.ts";
-import { shortenerOf } from "./labels.ts";
-import { untilGap, valueBands } from "./lanes.ts";
+import { storyValuesOf } from "./key-values.ts";
+import { bandText, untilGap, valueBands } from "./lanes.ts";
 import { sendOf, stepsOf } from "./marks.ts";
 import { arrowOf, stubsOf } from "./messages.ts";
 import { eventClocksOf } from "./order.ts";
@@ -38,7 +38,7 @@ import { nodeTone } from "./tones.ts";
 import type { DrawnFault, Story, Stub, Value } from "./types.ts";
 import { unansweredOf } from "./unanswered.ts";
 import { wasAbandoned } from "../../trace/clients/attempts.ts";
-import { noValues, type Values } from "./values.ts";
+import type { KeyValues } from "./values.ts";
 import { numbersOfValues } from "./versions.ts";
 import { spanBarsOf } from "./written.ts";
 import { blindnessOf } from "../../trace/outside.ts";
@@ -46,37 +46,12 @@ import { awaitedBy } from "../../trace/clients/awaited.ts";
 import { withClient } from "./clients.ts";
 import { zonesOf } from "../../trace/zones.ts";
 
-/** `newFrom` and `isStrong`: see `Chosen`. */
-export const valuesOf = (
-  eventLog: EventLog,
-  key: Key,
-  until: TimeMs | null,
-  newFrom: RecordedEvent | null = null,
-  isStrong?: boolean,
-): Values => ({
-  ...styleOf(eventLog).copies(eventLog, key, until, newFrom, isStrong),
-  shorten: shortenerOf(eventLog),
-  isUnknown: ({ node, at }, since) => blindSpot(eventLog, node, since?.event.at ?? -Infinity, at) !== null,
-});
-
-const keyOf = (eventLog: EventLog, { keys }: Chosen): Key | null =>
-  styleOf(eventLog).followsKeys ? (keys[0] ?? null) : null;
-
-/** What the bands on the lanes show. */
-export function laneValuesOf(eventLog: EventLog, chosen: Chosen): Values {
-  const key = keyOf(eventLog, chosen);
-  return (
-    styleOf(eventLog).values?.(eventLog, chosen) ??
-    (key === null
-      ? { ...noValues, shorten: shortenerOf(eventLog) }
-      : valuesOf(eventLog, key, chosen.until, chosen.colouredFrom ?? chosen.newFrom, chosen.isStrong))
-  );
-}
-
 export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (meaning) => meaning): Story {
   const style = styleOf(eventLog);
   const { look } = style;
-  const [key, values] = [keyOf(eventLog, chosen), laneValuesOf(eventLog, chosen)];
+  const held = storyValuesOf(eventLog, chosen);
+  const { banded, keys, strong } = held;
+  const { key, values } = banded[0]!;
   const steps = stepsOf(eventLog, chosen);
   const nodes = nodesOf(eventLog, chosen);
   const unanswered = unansweredOf(eventLog, chosen);
@@ -100,15 +75,14 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
     order,
     look,
     barRoom: chosen.barRoom,
-    meaningOf: (step) => reword(style.meaning(eventLog, step, values, chosen), step),
+    meaningOf: (step) => reword(style.meaning(eventLog, step, held.all, chosen), step),
   });
   const marks = [...byStep.values()];
   style.setClocks?.(eventLog, marks);
   const markOf = new Map(marks.flatMap((mark) => mark.events.map(({ id }) => [id, mark] as const)));
 
-  const ofKey = key === null ? [] : eventsOfKey(eventLog, key);
   const faults = timed.map((each) =>
-    withLoss(placed(each, { look, marks, markOf, columns }, edges), values, ofKey),
+    withLoss(eventLog, placed(each, { look, marks, markOf, columns }, edges), banded),
   );
   const obstacles = timed.map((each, index) => ({ ...each, fault: faults[index]! }));
   const arrows = steps.flatMap((step) => {
@@ -118,11 +92,12 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
       byStep.get(step.sender)!,
       byStep.get(step)!,
     ];
-    return withListedName(eventLog, arrowOf(eventLog, send, { from, to }, values, key), look);
+    const own = held.of(send);
+    return withListedName(eventLog, arrowOf(eventLog, send, { from, to }, own.values, own.key), look);
   });
   const stubs = steps.flatMap((step): Stub[] => {
     const sends = step.chosen.filter(({ type }) => type === "send");
-    return stubsOf(eventLog, byStep.get(step)!, sends, values, chosen, obstacles).map((stub) =>
+    return stubsOf(eventLog, byStep.get(step)!, sends, held.of, chosen, obstacles).map((stub) =>
       withListedName(eventLog, stub, look),
     );
   });
@@ -140,24 +115,25 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
     marks.find(
       (mark) => mark.node === node && mark.lead.at === at && mark.events.at(-1)!.id >= (turn?.id ?? 0),
     )?.x ?? (at < drawnFrom ? -Infinity : placeOf(columns, at));
-  const roles = style.roles?.(eventLog, chosen, { key, nodes, marks, columns, values }, placeOnLane) ?? [];
-  const bands = valueBands(
-    values,
-    faults,
-    chosen.to,
-    ({ id, at }) =>
-      markOf.get(id)?.x ??
-      faults.find(({ kind, event }) => kind === "act" && event === id)?.from ??
-      (look.bands === "labels"
-        ? placeOfLabel({ id, at })
-        : at < (chosen.complete === undefined ? chosen.from : drawnFrom)
-          ? -Infinity
-          : placeOf(columns, at)),
-  );
+  const ofRaft = strong === undefined ? chosen : { ...chosen, isStrong: true };
+  const roles =
+    style.roles?.(eventLog, ofRaft, { key, values, ...strong, nodes, marks, columns }, placeOnLane) ?? [];
+  const placeOfChange = ({ id, at }: RecordedEvent): number =>
+    markOf.get(id)?.x ??
+    faults.find(({ kind, event }) => kind === "act" && event === id)?.from ??
+    (look.bands === "labels"
+      ? placeOfLabel({ id, at })
+      : at < (chosen.complete === undefined ? chosen.from : drawnFrom)
+        ? -Infinity
+        : placeOf(columns, at));
+  const bandsByKey = banded.map((each) => valueBands(each.values, faults, chosen.to, placeOfChange));
   const { clocks, eventClock } = chosen;
-  const numbersOf = clocks === "versions" ? values.numbersOf : undefined;
+  const numbers = (clocks === "versions" ? banded : []).flatMap(({ values: { numbersOf } }, index) =>
+    numbersOf === undefined ? [] : numbersOfValues(bandsByKey[index]!, numbersOf),
+  );
   return {
     key,
+    ...(keys && { keys }),
     look,
     ...(wasByHand(eventLog) && { isDemonstration: true }),
     hasUnseenBytes:
@@ -174,17 +150,17 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
     stubs,
     bars: barsOf(
       { marks, faults },
-      values,
+      held,
       unanswered.byRequest,
       style,
       (asked) => awaitedBy(eventLog, asked, chosen.until)?.label,
       (asked) => wasAbandoned(eventLog, asked),
     ).map((bar) => withClient(eventLog, bar)),
     spans: isForeign(eventLog) ? spanBarsOf(eventLog, marks) : [],
-    bands,
+    bands: bandsByKey.flat(),
     ...(clocks === "events" && look.hasClocks && { clocks }),
     ...(eventClock && eventClocksOf(eventLog, eventClock)),
-    ...(numbersOf && { clocks: "versions", numbers: numbersOfValues(bands, numbersOf) }),
+    ...(numbers.length > 0 && { clocks: "versions", numbers: new Map(numbers.flatMap((each) => [...each])) }),
     roles: roles.map((role) => untilGap(untilCrash(role, faults), faults)),
     faults,
     breaches: (chosen.violations ?? []).flatMap((violation) => violation.breachOf(markOf)),
@@ -196,6 +172,7 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
 
 const asJson = (story: Story): Record<keyof Story, unknown> => ({
   ...story,
+  keys: story.keys ?? null,
   isDemonstration: story.isDemonstration === true,
   clocks: story.clocks ?? null,
   eventClock: story.eventClock ?? null,
@@ -212,26 +189,28 @@ const asJson = (story: Story): Record<keyof Story, unknown> => ({
 export const isSameStory = (a: Story, b: Story): boolean => a === b || isSameJson(asJson(a), asJson(b));
 
 /** A wiped disk says so if it had a version that no other node has ever had, not even as a hint. */
-function withLoss(
-  fault: DrawnFault,
-  { changes, isStrong }: Values,
-  ofKey: readonly RecordedEvent[],
-): DrawnFault {
-  // The log of Raft has copies that no band shows.
-  if (fault.kind !== "act" || isStrong === true) return fault;
-  const own = changes.get(fault.node) ?? [];
-  const held = own[own.findIndex(({ event }) => event.id === fault.event) - 1]?.values ?? [];
-  const elsewhere = new Set(
-    [...changes.values()].flatMap((all) => (all === own ? [] : all.flatMap(({ values }) => values))),
-  );
-  const isHinted = ({ id }: Value) =>
-    ofKey.some((event) => event.node !== fault.node && detailOf(event, "hint-kept").dots?.includes(id));
-  const lost = held.filter((value) => !elsewhere.has(value) && !isHinted(value));
-  if (lost.length === 0) return fault;
-  return {
-    ...fault,
-    note: held.length === 1 ? "the only replica is gone" : `the only replica of ${lost.at(-1)!.text} is gone`,
-  };
+function withLoss(eventLog: EventLog, fault: DrawnFault, banded: readonly KeyValues[]): DrawnFault {
+  if (fault.kind !== "act") return fault;
+  const losses = banded.flatMap(({ key, values: { changes, isStrong } }) => {
+    // The log of Raft has copies that no band shows.
+    if (isStrong === true) return [];
+    const own = changes.get(fault.node) ?? [];
+    const held = own[own.findIndex(({ event }) => event.id === fault.event) - 1]?.values ?? [];
+    const elsewhere = new Set(
+      [...changes.values()].flatMap((all) => (all === own ? [] : all.flatMap(({ values }) => values))),
+    );
+    const isHinted = ({ id }: Value) =>
+      key !== null &&
+      eventsOfKey(eventLog, key).some(
+        (event) => event.node !== fault.node && detailOf(event, "hint-kept").dots?.includes(id),
+      );
+    const lost = held.findLast((value) => !elsewhere.has(value) && !isHinted(value));
+    if (lost === undefined) return [];
+    return held.length > 1 ? bandText(lost) : (lost.keyName ?? "");
+  });
+  if (losses.length === 0) return fault;
+  const of = losses[0] === "" ? "" : ` of ${listed(losses.sort())}`;
+  return { ...fault, note: `the only replica${of} is gone` };
 }
 
 /** Several nodes may crash at one time, each in a column of its own. A role ends at the crash of its own node. */

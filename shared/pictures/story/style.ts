@@ -18,7 +18,7 @@ import { plainMeaning, plainSlideLabel } from "./meaning.ts";
 import type { LessonWords } from "./message-style.ts";
 import type { NodeState } from "./states.ts";
 import type { Arrow, Look, Mark, Meaning, MessageWords, RoleBand, Story } from "./types.ts";
-import { carriedBy, storedValues, type Values } from "./values.ts";
+import { carriedBy, storedValues, type ValueLook, type Values } from "./values.ts";
 import { shownMessageWord } from "../../text/shown-words.ts";
 
 export interface StoryStyle {
@@ -47,6 +47,7 @@ export interface StoryStyle {
     until: TimeMs | null,
     newFrom: RecordedEvent | null,
     isStrong?: boolean,
+    look?: ValueLook,
   ): Values;
   /** What the lanes show, unless that is the copies of the followed key. */
   values?(eventLog: EventLog, chosen: Chosen): Values;
@@ -128,7 +129,8 @@ export const plainStyle: StoryStyle = {
   plot: (eventLog, { take }) => ({ events: take(messagesIn(eventLog)()) }),
   tells: ({ op }) => op !== "membership",
   keepsNodeOrder: false,
-  copies: storedValues,
+  copies: (eventLog, key, until, newFrom, _isStrong, look) =>
+    storedValues(eventLog, key, until, newFrom, look),
   meaning: plainMeaning,
   messageWords: (send) => ({ label: nameLabel(send) }),
   arrow(send, ends, values) {

@@ -1,16 +1,15 @@
 /** Says how a story ends, or all that happens in it, for people who cannot see its picture. */
 import { listed } from "../../text/listed.ts";
-import { hasWordBands } from "./lanes.ts";
+import { bandText, hasWordBands } from "./lanes.ts";
 import type { Lane } from "./picture/rows.ts";
 import type { Story } from "./types.ts";
 
-export function summaryOf({ key, look, bands, faults, breaches, marks, nameOf }: Story): string {
+export function summaryOf({ key, keys, look, bands, faults, breaches, marks, nameOf }: Story): string {
   const failed = [...new Set(marks.filter(({ kind }) => kind === "failure").map(({ node }) => nameOf(node)))];
   const held = bands
     .filter(({ to }) => to === null)
     .map(
-      ({ node, values }) =>
-        `${node}${hasWordBands(look) ? ":" : " holds"} ${listed(values.map(({ text }) => text))}`,
+      ({ node, values }) => `${node}${hasWordBands(look) ? ":" : " holds"} ${listed(values.map(bandText))}`,
     );
   const lasting = faults
     .filter(({ kind, to }) => kind !== "gap" && to === null)
@@ -20,7 +19,9 @@ export function summaryOf({ key, look, bands, faults, breaches, marks, nameOf }:
   return [
     ...(held.length === 0
       ? []
-      : [`${look.bands === "copies" ? `Of ${key ?? "the key"}` : "At the end"}, ${listed(held)}.`]),
+      : [
+          `${look.bands === "copies" && keys === undefined ? `Of ${key ?? "the key"}` : "At the end"}, ${listed(held)}.`,
+        ]),
     ...breaches.map(({ title }) => `${title}.`),
     ...(lasting.length === 0 ? [] : [`Faults: ${listed(lasting)}.`]),
     ...faults.flatMap((fault) => (fault.kind === "gap" ? `A part of ${fault.node} is ${fault.text}.` : [])),

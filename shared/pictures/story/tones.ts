@@ -32,12 +32,26 @@ export function nodeTone(node: string, lanes: readonly string[]): NodeTone {
   return nodeTones[index % nodeTones.length]!;
 }
 
+/** The order in which each key uses the colours. Successive keys begin with different ones, and share others late. */
+const palettes = ["123456", "456321", "365214", "625143", "251634", "514362"];
+
+/** The colour that stands for this one in a key's palette. */
+export function inPalette(palette: number, tone: ValueTone): ValueTone {
+  const number = palettes[palette % palettes.length]![allValueTones.indexOf(tone)];
+  return number === undefined ? tone : (`value-${number}` as ValueTone);
+}
+
 /**
  * The colour of each version of a key, by its dot. The newest versions have a colour each, in the order of their
  * writes, and so have the versions that last-write-wins discarded for them. Replaced versions are grey, and so are
  * the earlier ones where there are more versions than colours. By hand, each version keeps its colour.
  */
-export function valueTones({
+export function valueTones(copies: KeyCopies): (dot: string) => ValueTone {
+  const toneOf = firstPaletteTones(copies);
+  return (dot) => inPalette(copies.palette ?? 0, toneOf(dot));
+}
+
+function firstPaletteTones({
   writes,
   newest,
   losses,

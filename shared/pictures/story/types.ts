@@ -7,6 +7,7 @@
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../events/event.ts";
+import type { NamedKey } from "../../trace/search/subject.ts";
 import type { Point } from "../drawing/shapes.ts";
 import type { NodeTone, ValueTone } from "./tones.ts";
 
@@ -17,8 +18,22 @@ export interface Value {
   readonly text: string;
   readonly tone: ValueTone;
   readonly isTombstone?: true;
+  /** In a story of several keys, the name of its key. Versions of different keys may have the same id. */
+  readonly keyName?: string;
   /** Present when it tells of a write that is only in the node's Raft log: the version that the node has applied. */
   readonly applied?: Value | null;
+}
+
+export interface FollowedKey extends NamedKey {
+  /** The number of the palette that its values have. */
+  readonly palette: number;
+  /** False when the lanes have no room for it. Its marks and arrows are drawn all the same. */
+  readonly hasBands: boolean;
+}
+
+export interface StoryKey extends FollowedKey {
+  /** As its bands show it. No two keys of a story have the same. */
+  readonly name: string;
 }
 
 export type MarkKind =
@@ -170,7 +185,7 @@ export interface SpanBar extends Interval {
   readonly isCall?: boolean;
 }
 
-/** What a node held of the followed key. Concurrent versions are several values. */
+/** What a node held of one key. Concurrent versions are several values. */
 export interface ValueBand extends Interval {
   readonly node: NodeId;
   readonly values: readonly Value[];
@@ -271,8 +286,10 @@ export type ShownClocks = "versions" | "events";
 export type EventClock = "diagram" | "node";
 
 export interface Story {
-  /** The key whose values the lanes show. */
+  /** The key whose values the lanes show. Of several, the subject's. */
   readonly key: Key | null;
+  /** Present when it follows several keys: all of them, in the order of their bands. */
+  readonly keys?: readonly StoryKey[];
   readonly look: Look;
   /** True when the recording lacks what the nodes have exchanged: some bytes of real servers, or the messages of a plain log. */
   readonly hasUnseenBytes: boolean;
@@ -305,7 +322,7 @@ export interface Story {
   readonly diagramClockAt?: (node: NodeId, at: TimeMs) => VectorClock | null;
   /** With `eventClock`: whether `a` happened before `b` by all recorded messages, or is `b`. */
   readonly trulyLeadsTo?: (a: Mark, b: Mark) => boolean;
-  /** Under "versions": the version vector, tag, timestamp, or term and index of each value that has one, by its id. */
+  /** Under "versions": the version vector, tag, timestamp, or term and index of each value that has one, by `versionIdOf`. */
   readonly numbers?: ReadonlyMap<string, string>;
   readonly roles: readonly RoleBand[];
   readonly faults: readonly DrawnFault[];

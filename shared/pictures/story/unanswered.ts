@@ -10,7 +10,7 @@ import { togetherMs } from "../../trace/faults/network.ts";
 import { isReply, isRequest } from "../../trace/clients/requests.ts";
 import { eventsOfRequest } from "../../trace/search/subjects.ts";
 import { detailOf, fieldOf } from "../../events/typed.ts";
-import type { Chosen } from "./chosen.ts";
+import { type Chosen, scopesByKey } from "./chosen.ts";
 import { requestLabel, shortenerOf } from "./labels.ts";
 import { actsDuring, type TimedFault } from "./timed.ts";
 
@@ -24,12 +24,16 @@ interface Unanswered {
 /** The lab records a failure a moment after it, and its clock may differ from that of a node. */
 const skewMs = 20;
 
-export function unansweredOf(eventLog: EventLog, { keys, isStrong, events, from, to }: Chosen): Unanswered {
+export function unansweredOf(eventLog: EventLog, chosen: Chosen): Unanswered {
+  const { keys, events, from, to } = chosen;
+  const scopes = scopesByKey(chosen);
   const [signs, byRequest] = [[] as TimedFault[], new Map<RequestId, RecordedEvent>()];
   for (const act of actsDuring(eventLog, from, to)) {
     const { node, op, key: name, value, consistency, error, ms } = detailOf(act, "request-failed");
     const key = keys.find((each) => each === name);
-    if (key === undefined || isStrong === (consistency !== "strong")) continue;
+    if (key === undefined) continue;
+    if (!scopes.some((each) => each.keys.includes(key) && each.isStrong !== (consistency !== "strong")))
+      continue;
     const pause = bands(eventLog).findLast(
       (band) => band.kind === "paused" && band.node === node && band.from <= act.at,
     );

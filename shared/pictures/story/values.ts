@@ -39,6 +39,14 @@ export interface Values {
   at(event: RecordedEvent): Value | null;
 }
 
+export interface KeyValues {
+  readonly key: Key | null;
+  readonly values: Values;
+}
+
+/** Gives a value the colour and the name by which it differs from those of other keys. */
+export type ValueLook = (value: Value) => Value;
+
 export const noValues: Values = { changes: new Map(), written: new Map(), at: () => null };
 
 /** What the node of this event held just then; null when that is not known. */
@@ -57,6 +65,7 @@ export function storedValues(
   key: Key,
   until: TimeMs | null,
   newFrom: RecordedEvent | null,
+  look?: ValueLook,
 ): Values {
   const past = readerOf(eventLog).versionsAt(eventLog, key, until);
   const copies = copiesOf({ ...past, ...(isByHandAt(eventLog, until) && { isByHand: true }) }, []);
@@ -75,12 +84,13 @@ export function storedValues(
       const { digest = null } = detailOf(eventLog.event(copies.writes.get(dot)?.request ?? 0), "request");
       const label =
         write?.op === "put" ? valueLabel(write.value ?? digest, shortenerOf(eventLog)) : contentText(write);
-      values.set(dot, {
+      const value: Value = {
         id: dot,
         text: label,
         tone: toneOf(dot),
         ...(write?.op === "delete" && { isTombstone: true }),
-      });
+      };
+      values.set(dot, look?.(value) ?? value);
     }
     return values.get(dot)!;
   };

@@ -21,7 +21,7 @@ const attempts = memoise((eventLog: EventLog) =>
   listOf(eventLog, (event) => arrives(event) && detailOf(event, "request").attempt !== undefined),
 );
 export const hasAttempts = (eventLog: EventLog): boolean => attempts(eventLog)().length > 0;
-const ownRequests = memoise((eventLog: EventLog) =>
+export const ownRequests = memoise((eventLog: EventLog) =>
   listOf(eventLog, (event) => arrives(event) && detailOf(event, "request").load !== true),
 );
 

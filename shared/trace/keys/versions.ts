@@ -105,6 +105,8 @@ export interface KeyCopies {
   readonly inDoubt?: LoggedWrite;
   /** Present while messages are delivered by hand. */
   readonly isByHand?: true;
+  /** The number of the palette in which the window shows its values. By default the first. */
+  readonly palette?: number;
 }
 
 /** What a node has of the key, from an event on. */

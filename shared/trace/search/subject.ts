@@ -9,6 +9,12 @@ export interface TimeSpan {
 /** The last moment before an event of this time. */
 export const justBefore = (at: TimeMs): TimeMs => at - 0.001;
 
+/** A strong key and an eventual key of the same name are two keys. */
+export interface NamedKey {
+  readonly key: Key;
+  readonly isStrong: boolean;
+}
+
 export interface Subject {
   /** Null when it is not about a key, as a fault or an election is. */
   readonly key: Key | null;

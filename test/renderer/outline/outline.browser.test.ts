@@ -8,7 +8,7 @@ import { pictureOf } from "../timeline/story/by-hand.ts";
 const real = useSimulatedWindow();
 const { button, panel } = real;
 const row = (text: string | RegExp) => outlineRow(real.page, text);
-const subject = () => subjectButton(real.page).innerText();
+const subject = () => subjectButton(real.page).getAttribute("data-subject");
 const moment = () => real.page.getByLabel("Moment shown").getAttribute("aria-valuetext");
 const chosen = () => real.page.getByRole("treeitem", { selected: true }).innerText();
 const put = (key: string, value: string, w = 3) =>

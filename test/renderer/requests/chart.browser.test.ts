@@ -43,13 +43,13 @@ it("is one click from the timeline, follows the lab, and leads to a fault's row 
     .getByText(/write all = b/)
     .first()
     .waitFor();
-  await subjectButton(page).getByText("all").waitFor();
+  await expect.poll(() => subjectButton(page).getAttribute("data-subject")).toBe("key all");
   expect(await page.locator("[inert] [data-timeline]").count()).toBe(0);
 
   await page.mouse.move(0, 0);
   await view.getByRole("slider").press("End");
   await view.getByText(/to node-2: ok after .* During: node-3 killed/).waitFor();
   await page.keyboard.press("Enter");
-  await subjectButton(page).getByText("late").waitFor();
+  await expect.poll(() => subjectButton(page).getAttribute("data-subject")).toBe("key late");
   expect(real.complaints).toEqual([]);
 });

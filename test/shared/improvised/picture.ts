@@ -5,6 +5,7 @@ import { drawFrom } from "../../../shared/draw.ts";
 import { oncePer } from "../../../shared/memoise.ts";
 import { choose } from "../../../shared/pictures/story/choose.ts";
 import { withEventClock } from "../../../shared/pictures/story/counted.ts";
+import { followedKeys, type KeyChoice, withFollowed } from "../../../shared/pictures/story/followed.ts";
 import { latest, momentOf, type View } from "../../../shared/pictures/story/picture/view.ts";
 import { scopeOf, shownRow } from "../../../shared/pictures/story/scope.ts";
 import { storyOf } from "../../../shared/pictures/story/story.ts";
@@ -27,12 +28,16 @@ export const historyOf = oncePer(({ events }: Pick<Session, "events">): EventLog
   return eventLog;
 });
 
-export function pictureOfRow(eventLog: EventLog, row: OutlineRow): RowPicture {
+/** With a `choice`, it has the user's other keys too. */
+export function pictureOfRow(eventLog: EventLog, row: OutlineRow, choice?: KeyChoice): RowPicture {
   const { span } = row.subject;
   const view: View = span === null ? latest : { kind: "span", ...span };
+  const [{ key, isStrong }, until] = [row.subject, span?.to ?? null];
+  const pinned = key === null ? [] : [{ key, isStrong }];
+  const followed = choice === undefined ? [] : followedKeys(eventLog, { choice, pinned, until });
   const chosen = choose(eventLog, {
-    ...scopeOf(eventLog, row.subject),
-    until: span?.to ?? null,
+    ...withFollowed(scopeOf(eventLog, row.subject), followed),
+    until,
     around: momentOf(view),
     also: row.events.filter((id) => eventLog.event(id)?.node !== labLane),
   });

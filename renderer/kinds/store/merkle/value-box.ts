@@ -3,6 +3,7 @@ import type { Key } from "../../../../shared/ids.ts";
 import type { Focus } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import { dotsOf, ledgerOf } from "../../../../shared/kinds/store/trace/replicas/ledger.ts";
 import { valueLabel } from "../../../../shared/pictures/story/labels.ts";
+import { paletteOf } from "../../../../shared/pictures/story/followed.ts";
 import { type ValueTone, valueTones } from "../../../../shared/pictures/story/tones.ts";
 import { abbreviateAll } from "../../../../shared/text/abbreviate.ts";
 import { isJoined } from "../../../../shared/trace/cluster.ts";
@@ -68,7 +69,7 @@ export function comparedIn(
     const newest = dots?.filter((dot) => then.newest.includes(dot));
     return {
       node: diff.pair[side]!,
-      values: valuesOf(eventLog, dots, now),
+      values: valuesOf(eventLog, dots, { ...now, palette: paletteOf(eventLog, { key, isStrong: false }) }),
       gives: newest?.some((dot) => both[1 - side]?.includes(dot) !== true) === true,
       isSource: ledgerOf(eventLog).changeAfter(key, diff.pair[1 - side]!, at)?.from === diff.pair[side],
       isOutdated: newest?.length === 0,

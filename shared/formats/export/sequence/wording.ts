@@ -6,7 +6,7 @@ import type { Key, NodeId, RequestId } from "../../../ids.ts";
 import { readerOf } from "../../../kinds/readers.ts";
 import { idsOf } from "../../../pictures/story/lanes.ts";
 import { isForeign } from "../../../trace/steps.ts";
-import { valuesOf } from "../../../pictures/story/story.ts";
+import { valuesOf } from "../../../pictures/story/key-values.ts";
 import type { Value } from "../../../pictures/story/types.ts";
 import { carriedBy, heldAt, knownAt, type Values } from "../../../pictures/story/values.ts";
 import { shortened, valueLabel } from "../../../pictures/story/labels.ts";

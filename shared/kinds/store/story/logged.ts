@@ -5,7 +5,7 @@ import { detailOf, fieldOf, isLab } from "../../../events/typed.ts";
 import { memoise } from "../../../memoise.ts";
 import { shortenerOf, valueLabel } from "../../../pictures/story/labels.ts";
 import type { Value } from "../../../pictures/story/types.ts";
-import type { Change, Values } from "../../../pictures/story/values.ts";
+import type { Change, ValueLook, Values } from "../../../pictures/story/values.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { holderOf } from "../../../trace/keys/holdings.ts";
@@ -62,16 +62,24 @@ function joined(applied: Value | undefined, logged: Value): Value {
   };
 }
 
-export function withLoggedValues(eventLog: EventLog, key: Key, until: TimeMs | null, values: Values): Values {
+export function withLoggedValues(
+  eventLog: EventLog,
+  key: Key,
+  until: TimeMs | null,
+  values: Values,
+  look?: ValueLook,
+): Values {
   if (!isDemonstration(eventLog)) return values;
   const changes = new Map(values.changes);
+  // The colour is that of the written value, which has its look already.
+  const named = (value: Value): Value => (look === undefined ? value : { ...look(value), tone: value.tone });
   for (const [node, ofLog] of loggedChanges(eventLog, key, until, values)) {
     let [applied, logged]: [readonly Value[], Value | null] = [[], null];
     const turns = [...(values.changes.get(node) ?? []), ...ofLog].sort((a, b) => timeOrder(a.event, b.event));
     const all = turns.map((turn): Change => {
       if ("values" in turn) applied = turn.values;
       else logged = turn.value;
-      return { event: turn.event, values: logged === null ? applied : [joined(applied[0], logged)] };
+      return { event: turn.event, values: logged === null ? applied : [named(joined(applied[0], logged))] };
     });
     changes.set(node, all);
   }

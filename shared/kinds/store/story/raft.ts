@@ -17,7 +17,7 @@ import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "../../../trace
 import { shortenerOf, valueLabel } from "../../../pictures/story/labels.ts";
 import { tonesByHand, tonesInTurn } from "../../../pictures/story/tones.ts";
 import type { RoleBand, Value } from "../../../pictures/story/types.ts";
-import type { Change, Values } from "../../../pictures/story/values.ts";
+import type { Change, ValueLook, Values } from "../../../pictures/story/values.ts";
 
 const logsIn = memoise((eventLog: EventLog) =>
   listOf(
@@ -36,6 +36,7 @@ export function strongValues(
   key: Key,
   until: TimeMs | null,
   newFrom: RecordedEvent | null,
+  look?: ValueLook,
 ): Values {
   const versions = knownStrongVersions(eventLog, key, until);
   const written = new Map<RequestId, Value>();
@@ -48,7 +49,8 @@ export function strongValues(
   for (const version of versions) {
     const tone = toneOf(version.request);
     const label = version.value === null ? "deleted" : valueLabel(version.value, shortenerOf(eventLog));
-    written.set(version.request, { id: String(version.index), text: label, tone });
+    const value = { id: String(version.index), text: label, tone };
+    written.set(version.request, look?.(value) ?? value);
   }
   const at = (event: RecordedEvent): Value | null => {
     const { request: id, index } = detailOf(event, "raft-apply");

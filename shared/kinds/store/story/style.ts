@@ -65,10 +65,17 @@ export const storeStyle: StoryStyle = {
       : meaning;
   },
   isOfStrongKey,
-  copies: (eventLog, key, until, newFrom, isStrong = kindOfKey(eventLog, key) === "strong") => ({
+  copies: (
+    eventLog,
+    key,
+    until,
+    newFrom,
+    isStrong = kindOfKey(eventLog, key) === "strong",
+    look = undefined,
+  ) => ({
     ...(isStrong
-      ? withLoggedValues(eventLog, key, until, strongValues(eventLog, key, until, newFrom))
-      : storedValues(eventLog, key, until, newFrom)),
+      ? withLoggedValues(eventLog, key, until, strongValues(eventLog, key, until, newFrom, look), look)
+      : storedValues(eventLog, key, until, newFrom, look)),
     isStrong,
   }),
   roles(eventLog, chosen, { key, nodes, marks, columns, values }, placeOf) {

@@ -1,8 +1,10 @@
 /** The geometry of a strip: where its axis lies, and the heights of its bars and lanes. */
 import { wrap } from "../../drawing/text.ts";
-import { type Lane, type Rows, withIdleFolded, withSpanRoom } from "../../story/picture/rows.ts";
+import { type Lane, type Row, type Rows, withIdleFolded, withSpanRoom } from "../../story/picture/rows.ts";
 import type { Box, Measure } from "../../drawing/shapes.ts";
 import type { Story } from "../../story/types.ts";
+import { bandText } from "../../story/lanes.ts";
+import { keyStackOf } from "../../story/picture/key-stack.ts";
 import { lastVersions } from "../../story/versions.ts";
 import { nudged } from "./nudge.ts";
 import { em, fonts } from "./sizes.ts";
@@ -69,7 +71,10 @@ export function paperOf(story: Story, lanes: readonly Lane[], width: number, mea
   const folded = lanes.length > lanesMax ? measure(`${lanes.length} others`, fonts.quiet) : 0;
   const widest = Math.max(em * 3.3, folded, ...clients, ...lines.map((line) => measure(line, fonts.name)));
   const lastValues = bands.flatMap(({ to, values }) => (to === null ? values : []));
-  const forValues = Math.max(0, ...lastValues.map(({ text }) => measure(text, fonts.name) + em * 1.6));
+  const forValues = Math.max(
+    0,
+    ...lastValues.map((value) => measure(bandText(value), fonts.name) + em * 1.6),
+  );
   // The episode of an election ends with its winner, whose role must still be named.
   const lastRoles = roles.filter(({ from }) => from >= (columns.at(-1)?.x ?? Infinity));
   const forRoles = Math.max(0, ...lastRoles.map(({ text }) => measure(text, fonts.name) + em));
@@ -77,7 +82,7 @@ export function paperOf(story: Story, lanes: readonly Lane[], width: number, mea
   const behind = Math.max(
     margins.behind,
     Math.min(Math.max(forRoles, forNumbers), width / 4),
-    Math.min(forValues, width / 7),
+    Math.min(forValues, width / (story.keys === undefined ? 7 : 4)),
   );
   return {
     width,
@@ -116,6 +121,7 @@ export function layOut(strip: Strip, paper: Paper, { unitMax, air, crops }: Spac
   const bottom =
     (plain.rows.at(-1)?.y ?? plain.top) +
     marginOf(air) +
+    beyondBand(plain.rows.at(-1)?.reach) +
     spansHeightOf(strip.story, lanes.length * plain.pitch);
   const rows = withSpanRoom(plain, strip.story, bottom, em);
   const faults = strip.story.faults.filter((fault) => !("node" in fault) || alone.has(fault.node));
@@ -155,6 +161,9 @@ function spansHeightOf({ spans }: Story, taken: number): number {
 /** Labels need room above the first lane and below the last one. */
 const marginOf = (air: number): number => em * 2.7 * Math.sqrt(air);
 
+/** How much further the bands of several keys reach from their lane than a single band. */
+const beyondBand = (reach = 0): number => Math.max(0, reach - em * 0.88);
+
 function rowsOf(
   story: Story,
   lanes: readonly Lane[],
@@ -174,7 +183,15 @@ function rowsOf(
     (lines + 0.4) * fonts.name.size * 1.25,
     Math.min(wanted * air, pitches.most, lanesHeight / lanes.length),
   );
-  const rows = lanes.map((lane, index) => ({ ...lane, y: top + marginOf(air) + index * pitch }));
+  let added = 0;
+  const rows = lanes.map((lane, index): Row => {
+    const y = top + marginOf(air) + index * pitch;
+    if (story.keys === undefined) return { ...lane, y };
+    const own = story.bands.filter(({ node }) => lane.nodes.includes(node));
+    const reach = (keyStackOf(story, own).height * em) / 2;
+    added += beyondBand(reach) * 2;
+    return { ...lane, y: y + added - beyondBand(reach), reach };
+  });
   const rowOf = new Map(rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
   return { rows, rowOf, pitch, top, barHeight, barY, clients };
 }

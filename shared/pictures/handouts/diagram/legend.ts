@@ -40,6 +40,7 @@ const showsValues = ({ look, bands }: Story): boolean =>
 function bandTextOf(stories: readonly Story[]): string {
   if (stories[0]?.look.bands === "labels") return "the node's label";
   if (stories[0]?.look.bands === "roles") return "the role that the node reports";
+  if (stories[0]?.keys !== undefined) return "the node's value of each key";
   const [key, ...others] = new Set(stories.flatMap((story) => story.key ?? []));
   if (key === undefined) return "the node's value";
   return `the node's value of ${others.length === 0 ? key : "the row's key"}`;

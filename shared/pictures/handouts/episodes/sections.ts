@@ -164,7 +164,9 @@ function drawnIn(inquiry: Inquiry, episode: Episode, account: Account): Drawn {
   const { story, to } = storyOfPart(episodeSource(inquiry, episode, undefined, account), {
     eventsMax: Infinity,
   });
-  return { values: story.bands.flatMap(({ values }) => values), to };
+  const keyName = story.keys?.find(({ key }) => key === story.key)?.name;
+  const values = story.bands.flatMap((band) => band.values).filter((value) => value.keyName === keyName);
+  return { values, to };
 }
 
 /** A page is written many times, until its diagram fits. */

@@ -20,7 +20,8 @@ import type { Chosen } from "../../story/chosen.ts";
 import { idsOf } from "../../story/lanes.ts";
 import { sendOf } from "../../story/marks.ts";
 import { stepOf } from "../../../trace/steps.ts";
-import { laneValuesOf, storyOf } from "../../story/story.ts";
+import { laneValuesOf } from "../../story/key-values.ts";
+import { storyOf } from "../../story/story.ts";
 import type { Story } from "../../story/types.ts";
 
 /** The part of the run that a diagram has room for. */

@@ -1,16 +1,17 @@
 /** Chooses the bands in sight that show the numbers of their versions (../versions.ts), and draws those that fit on none. */
 import { oncePer } from "../../../memoise.ts";
 import type { TextRun } from "../../drawing/text.ts";
+import { bandText, versionIdOf } from "../lanes.ts";
 import type { Value, ValueBand } from "../types.ts";
 import { firstBands } from "../versions.ts";
 import { beside, either, widthOf } from "./labels.ts";
 import { priorities } from "./priorities.ts";
 import type { Sheet } from "./sheet.ts";
 
-export function numbersRun(sheet: Sheet, { id, tone }: Value, size: number): TextRun | undefined {
-  const text = sheet.story.numbers?.get(id);
+export function numbersRun(sheet: Sheet, value: Value, size: number): TextRun | undefined {
+  const text = sheet.story.numbers?.get(versionIdOf(value));
   const font = sheet.font(Math.min(0.95, size / sheet.em), 450);
-  return text === undefined ? undefined : { text, fill: tone, font };
+  return text === undefined ? undefined : { text, fill: value.tone, font };
 }
 
 /** In multiples of the font size: the room that a mark takes on each side, with an arrowhead or the ring of a selection. */
@@ -33,7 +34,12 @@ function hasRoom(sheet: Sheet, band: ValueBand): boolean {
   if (sheet.rows.rowOf.get(band.node)?.nodes.length !== 1 || sheet.spanOf(band) === null) return false;
   const [room, font] = [roomOn(sheet, band), sheet.font(1.05, 650)];
   return band.values.every((value) => {
-    const line = { text: value.text, fill: value.tone, font, suffix: numbersRun(sheet, value, font.size) };
+    const line = {
+      text: bandText(value),
+      fill: value.tone,
+      font,
+      suffix: numbersRun(sheet, value, font.size),
+    };
     return widthOf([line], sheet.frame.measure) <= room;
   });
 }
@@ -48,8 +54,8 @@ export const numberedBands = oncePer((sheet: Sheet): readonly ValueBand[] =>
       ),
 );
 
-export const isNumberedOnBand = (sheet: Sheet, { id }: Value): boolean =>
-  numberedBands(sheet).some(({ values }) => values.some((value) => value.id === id));
+export const isNumberedOnBand = (sheet: Sheet, value: Value): boolean =>
+  numberedBands(sheet).some(({ values }) => values.map(versionIdOf).includes(versionIdOf(value)));
 
 /** Nobody can point at paper or at a slide. So there, numbers that fit on no band stand beside the first one. */
 export function drawNumbersBeside(sheet: Sheet): void {
@@ -60,13 +66,21 @@ export function drawNumbersBeside(sheet: Sheet): void {
   for (const band of firstBands(story, inSight))
     for (const value of band.values) {
       const [run, row] = [numbersRun(sheet, value, em), sheet.rows.rowOf.get(band.node)];
-      if (run === undefined || row === undefined || drawn.has(value.id) || isNumberedOnBand(sheet, value))
+      if (
+        run === undefined ||
+        row === undefined ||
+        drawn.has(versionIdOf(value)) ||
+        isNumberedOnBand(sheet, value)
+      )
         continue;
-      drawn.add(value.id);
+      drawn.add(versionIdOf(value));
       const [left, right] = sheet.spanOf(band)!;
-      const gaps = [sheet.half + em * 0.15, em * 0.65 * band.values.length + em * 0.15];
+      const gaps = [
+        Math.max(sheet.half, row.reach ?? 0) + em * 0.15,
+        em * 0.65 * band.values.length + em * 0.15,
+      ];
       sheet.labels.push({
-        lines: [{ ...run, text: `${value.text} ${run.text}` }],
+        lines: [{ ...run, text: `${bandText(value)} ${run.text}` }],
         priority: priorities.versionBeside + left / 1e5,
         places: either(
           ...[(left + right) / 2, left, right].flatMap((x) =>

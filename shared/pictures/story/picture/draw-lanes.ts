@@ -1,14 +1,16 @@
 /** Draws the lanes of a story: their lines, the bands of what each node holds, and its roles in Raft. */
 import { priorities } from "./priorities.ts";
+import { oncePer } from "../../../memoise.ts";
 import { detailOf } from "../../../events/typed.ts";
-import { hasWordBands, outside } from "../lanes.ts";
+import { bandText, hasWordBands, outside } from "../lanes.ts";
 import type { Interval, RoleBand, Value, ValueBand } from "../types.ts";
 import { numberedBands, numbersRun } from "./band-numbers.ts";
 import { beginningOf, dimming } from "./dimming.ts";
+import { keyStackOf, keyStripe, stripesMax } from "./key-stack.ts";
 import { either, type Places } from "./labels.ts";
 import type { Point, Target } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
-import { heights, stripesMax } from "./window-rows.ts";
+import { heights } from "./window-rows.ts";
 
 export function drawLanes(sheet: Sheet): void {
   const { story, rows, layers, thin, em } = sheet;
@@ -92,13 +94,21 @@ function anchorOf(
 
 /** In the window, the siblings that are too many are counted in a stripe, which opens the key. */
 function stripesOf(
-  { story: { key } }: Sheet,
+  { story }: Sheet,
   { values }: ValueBand,
 ): readonly (Value & { readonly target?: Target })[] {
   if (values.length <= stripesMax) return values;
   const text = `${values.length - stripesMax + 1} more siblings`;
+  const { keyName } = values[0]!;
+  const key = story.keys?.find(({ name }) => name === keyName)?.key ?? story.key;
   return [
-    { id: "", text, tone: "value-old", ...(key !== null && { target: { kind: "key", key } }) },
+    {
+      id: "",
+      text,
+      tone: "value-old",
+      ...(keyName !== undefined && { keyName }),
+      ...(key !== null && { target: { kind: "key", key } }),
+    },
     ...values.slice(1 - stripesMax),
   ];
 }
@@ -108,6 +118,12 @@ export const stripeOf = ({ half, em, rows, frame }: Sheet, count: number): numbe
   frame.slide === undefined && count > 1
     ? heights.stripe * em
     : Math.min(count === 1 ? half * 2 : em * 1.3, (rows.pitch * 0.8) / Math.min(3, count));
+
+const keyStacksOf = oncePer((sheet: Sheet) => {
+  const inSight = sheet.story.bands.filter((band) => sheet.spanOf(band) !== null);
+  const lanes = Map.groupBy(inSight, ({ node }) => node);
+  return new Map([...lanes].map(([node, bands]) => [node, keyStackOf(sheet.story, bands)]));
+});
 
 /** Concurrent versions lie side by side as stripes. */
 function drawValues(sheet: Sheet, band: ValueBand): void {
@@ -120,7 +136,9 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
     Math.max(span[0] + 1, span[1] - (band.to === null ? 0 : isInWindow ? em * 0.2 : 1)),
   ];
   const values: ReturnType<typeof stripesOf> = isInWindow ? stripesOf(sheet, band) : band.values.slice(-3);
-  const stripe = stripeOf(sheet, values.length);
+  const { keyName } = band.values[0]!;
+  const offset = keyName === undefined ? 0 : keyStacksOf(sheet).get(band.node)!.offsets.get(keyName)!;
+  const stripe = keyName === undefined ? stripeOf(sheet, values.length) : keyStripe * em;
   const fits = stripe >= em * 1.05;
   const discarded =
     sheet.story.marks
@@ -128,8 +146,12 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
       ?.events.flatMap((event) => detailOf(event, "discarded").dot ?? []) ?? [];
   // Where a write takes a round before it is stored, the old value beside its mark would seem to be what it writes.
   const write = sheet.story.marks.findLast(
-    ({ kind, node, x }) =>
-      kind === "write" && node === band.node && band.from < x && x < (band.to ?? -Infinity),
+    ({ kind, node, x, value }) =>
+      kind === "write" &&
+      node === band.node &&
+      (value?.keyName ?? keyName) === keyName &&
+      band.from < x &&
+      x < (band.to ?? -Infinity),
   );
   const end =
     sheet.story.look.namesMessages && write !== undefined
@@ -137,10 +159,10 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
       : right;
   const isNumbered = fits && numberedBands(sheet).includes(band);
   for (const [index, value] of values.entries()) {
-    const { id, text, tone, target } = value;
-    const top = row.y + (index - values.length / 2) * stripe;
+    const [{ id, tone, target }, text] = [value, bandText(value)];
+    const top = row.y + offset * em + (index - values.length / 2) * stripe;
     const box = { left, right, top, bottom: top + stripe };
-    if (isInWindow) sheet.bands.push(box);
+    if (isInWindow || keyName !== undefined) sheet.bands.push(box);
     layers.bands.push({
       kind: "box",
       box,
@@ -162,9 +184,10 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
       650,
     );
     const suffix = isNumbered && label === text ? numbersRun(sheet, value, font.size) : undefined;
-    const usual = isInWindow
-      ? betweenMarks(sheet, left, end, top + stripe / 2)
-      : within(left, end, fits ? top + stripe / 2 : row.y, em);
+    const usual =
+      isInWindow || keyName !== undefined
+        ? betweenMarks(sheet, left, end, top + stripe / 2)
+        : within(left, end, fits ? top + stripe / 2 : row.y, em);
     sheet.labels.push({
       lines: [{ text: label, fill: tone, isStruck: discarded.includes(id), font, ...(suffix && { suffix }) }],
       priority:

@@ -202,6 +202,7 @@ function labelOnSlide(
     Math.max(
       radius,
       hasRole ? sheet.half + em * 0.1 : 0,
+      rows.rowOf.get(mark.node)!.reach ?? 0,
       stripes === 0 ? 0 : (stripeOf(sheet, stripes) * Math.min(3, stripes)) / 2,
     ) +
     em * 0.2;

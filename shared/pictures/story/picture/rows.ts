@@ -21,7 +21,7 @@ export const laneOf = ({ zones }: Story, node: NodeId, name: string = node): Lan
 
 export interface Row extends Lane {
   readonly y: number;
-  /** In the window: half the height of its thickest band. */
+  /** In the window, and with several keys: half the height of its bands. */
   readonly reach?: number;
 }
 

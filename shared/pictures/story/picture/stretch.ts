@@ -6,9 +6,9 @@ import { oncePer } from "../../../memoise.ts";
 import { lettersWide } from "../../../text/abbreviate.ts";
 import { lowerBound } from "../../../trace/event-log.ts";
 import { isWritten } from "../../../trace/imported/imported.ts";
-import { hasWordBands } from "../lanes.ts";
+import { bandText, hasWordBands, versionIdOf } from "../lanes.ts";
 import { numberedMarks, shownClock } from "../numbering.ts";
-import type { Bar, Interval, Story, Value, ValueBand } from "../types.ts";
+import type { Interval, Story, Value, ValueBand } from "../types.ts";
 import { firstBands } from "../versions.ts";
 
 /** The words have their room when one unit of the stretched axis is at least this many font sizes long. */
@@ -53,12 +53,12 @@ const numbersLengthMax = 48;
 
 /**
  * The words of a band stand between two marks of its lane: at the end of the story, or where most room is. With their
- * numbers, they stand right behind the step that stored them.
+ * numbers, they stand right behind the step that stored them, unless the story has several keys.
  */
 function bandNeeds(story: Story): Need[] {
   const lanes = Map.groupBy(story.marks, ({ node }) => node);
-  const numbersLength = ({ id }: Value): number => {
-    const text = story.numbers?.get(id);
+  const numbersLength = (value: Value): number => {
+    const text = story.numbers?.get(versionIdOf(value));
     return text === undefined ? 0 : lettersWide(text) * 0.52 + 0.8;
   };
   const numbered = new Set<ValueBand>();
@@ -69,11 +69,12 @@ function bandNeeds(story: Story): Need[] {
   }
   return story.bands.map((band) => {
     const [parts, hasNumbers] = [partsOf(band, lanes.get(band.node) ?? []), numbered.has(band)];
-    const part = hasNumbers
-      ? parts[0]!
-      : parts.reduce((best, each) => (widthOf(each) >= widthOf(best) ? each : best));
+    const part =
+      hasNumbers && story.keys === undefined
+        ? parts[0]!
+        : parts.reduce((best, each) => (widthOf(each) >= widthOf(best) ? each : best));
     const lengths = band.values.map(
-      (value) => lengthOf(value.text) + (hasNumbers ? numbersLength(value) : 0),
+      (value) => lengthOf(bandText(value)) + (hasNumbers ? numbersLength(value) : 0),
     );
     return { ...part, length: Math.max(...lengths) + 1.4 };
   });
@@ -102,12 +103,12 @@ const apart = (
     })),
   );
 
-/** The words of a bar without length stand between it and the next request. */
-const tickNeeds = (bars: readonly Bar[]): Need[] =>
+/** The words of a bar without length stand between it and the next request. Longer ones, which name keys, take two rows. */
+const tickNeeds = ({ bars, keys }: Story): Need[] =>
   bars.flatMap(({ from, to, text, quorum }, index) => {
-    const next = bars[index + 1]?.from ?? null;
+    const next = bars[index + (keys === undefined ? 1 : 2)]?.from ?? null;
     // The latest request also tells its quorum.
-    const words = next === null ? text + (quorum ?? "") : text;
+    const words = index === bars.length - 1 ? text + (quorum ?? "") : text;
     return from === to ? { from, to: next, length: lengthOf(words) + 1 } : [];
   });
 
@@ -140,7 +141,7 @@ function needsOf(story: Story): Need[] {
     ...faults
       .filter((fault) => fault.kind === "partition")
       .map(({ from, to, sides }) => ({ from, to, length: lengthOf(sides) * 0.85 })),
-    ...tickNeeds(bars),
+    ...tickNeeds(story),
     ...restartNeeds(story),
     ...stubs.flatMap(({ from, waiting }) =>
       waiting ? { from: from.x, to: null, length: waitingLength } : [],

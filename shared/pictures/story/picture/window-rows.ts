@@ -6,18 +6,19 @@
 import type { NodeId } from "../../../ids.ts";
 import type { Bar, Story } from "../types.ts";
 import { layBars } from "./bar-rows.ts";
+import { keyStackOf, stripesMax } from "./key-stack.ts";
 import { type BlankSheet, busyNodes, type Lane, type Rows } from "./rows.ts";
 
 /** In multiples of the font size. */
 export const heights = { mark: 1.1, band: 1.6, stripe: 1.28, text: 1.65, bar: 1.6, barStep: 1.85 };
 const pitches = { most: 5.6, mostStepwise: 8 };
-/** Of more siblings than this, the earliest share a stripe. */
-export const stripesMax = 5;
 /** So many lanes are always drawn. */
 const keptMax = 5;
 
 /** In multiples of the font size: what the room for a line of text can spare. */
 const slack = 0.12;
+/** The bands of several keys may take more of it, unless each mark has a clock. A label without room gets it back. */
+const slackForKeys = 0.75;
 /** In the same unit: the margin below the last lane, where the line of its fault lies. */
 const marginMin = 0.4;
 
@@ -98,7 +99,9 @@ function leastOf(sheet: BlankSheet, lanes: readonly Lane[]): { reaches: number[]
   const { story, em, frame } = sheet;
   const [bands, cuts] = [story.bands.filter((band) => sheet.spanOf(band) !== null), cutsOf(sheet)];
   const reaches = lanes.map(({ nodes }) => {
-    const counts = bands.filter(({ node }) => nodes.includes(node)).map(({ values }) => values.length);
+    const own = bands.filter(({ node }) => nodes.includes(node));
+    if (story.keys !== undefined) return (Math.max(heights.mark, keyStackOf(story, own).height) * em) / 2;
+    const counts = own.map(({ values }) => values.length);
     const stripes = Math.min(stripesMax, Math.max(0, ...counts));
     return (([heights.mark, heights.band][stripes] ?? stripes * heights.stripe) * em) / 2;
   });
@@ -121,7 +124,8 @@ function leastOf(sheet: BlankSheet, lanes: readonly Lane[]): { reaches: number[]
 /** Lanes that nearly fit are made to fit: each gap gives its slack, and the margin below the last lane gives the rest. */
 function tightened({ em, frame, story }: BlankSheet, gaps: number[], room: number): number[] {
   const excess = Math.ceil(sumOf(gaps) - room);
-  const each = Math.min(slack * em, excess / gaps.length);
+  const most = story.keys === undefined || story.clocks === "events" ? slack : slackForKeys;
+  const each = Math.min(most * em, excess / gaps.length);
   const rest = excess - each * gaps.length;
   const spare = (heights.text - marginMin) * em;
   if (frame.air !== undefined || story.columns.length === 0 || excess <= 0 || rest + each > spare)

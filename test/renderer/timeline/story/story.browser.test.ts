@@ -76,7 +76,7 @@ it("zooms at the pointer, pans, and returns to the present", async () => {
   await timeline.getByText(/^\d+ other requests hidden$/).waitFor();
   await timeline.getByRole("button", { name: "Follow latest", exact: true }).click();
   await timeline.getByRole("button", { name: "key cart" }).waitFor({ state: "detached" });
-  await timeline.getByRole("button", { name: "Show all" }).click();
+  await timeline.getByRole("button", { name: "Show messages" }).click();
   await page.getByRole("radio", { name: "messages", checked: true }).waitFor();
 });
 

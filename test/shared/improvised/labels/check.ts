@@ -37,7 +37,7 @@ export const flawsOf = (scene: Scene, subject: Subject): string[] => [
 ];
 
 /** The same in Present, with a click on the last mark. */
-function presented(given: Given): Scene {
+export function presented(given: Given): Scene {
   const box = { width: 1055, height: 656, em: 18 };
   const size = { ...box, em: typeSizeOf(box, given.story.nodes.length, box.em, true) };
   const selected = given.story.marks.slice(-1).map(({ lead }) => lead.id);

@@ -74,9 +74,12 @@ export function* unreadBands(scene: Seen): Generator<string> {
     const piece = pieceOf(scene, band);
     const isWhole = isInSight(scene, band.from) && isInSight(scene, band.to ?? story.columns.at(-1)!.x);
     if (piece === null || piece.right - piece.left <= (isWhole ? 0 : endMax * size.em)) continue;
-    const reach = size.em * ("isLeader" in band ? 2.5 : 1.3 + band.values.length * 0.65);
+    const keyName = "isLeader" in band ? undefined : band.values[0]!.keyName;
+    const stack = story.keys && scene.picture.rows.find(({ nodes }) => nodes.includes(band.node))?.reach;
+    const reach = (stack ?? 0) + size.em * ("isLeader" in band ? 2.5 : 1.3 + band.values.length * 0.65);
+    const named = (words: string) => (keyName === undefined ? words : `${keyName}: ${words}`);
     const isThere = (words: string) =>
-      texts.some((each) => each.text === words && pointsAt(scene, each, piece, reach));
+      texts.some((each) => each.text === named(words) && pointsAt(scene, each, piece, reach));
     const unread = band.values.findLastIndex(({ text }) => !isThere(text));
     const isFolded = band.values.some((_, index) => index >= unread && isThere(`${index + 1} more siblings`));
     if (unread !== -1 && !isFolded)

@@ -224,4 +224,6 @@ const elections: Rule = function* (drawn, { locals }) {
   }
 };
 
+/** They judge a picture of several keys too, one key at a time. */
+export const keyRules = [bands, requests, hints];
 export const valueRules = [bands, roles, clients, requests, hints, elections];
