@@ -39,8 +39,10 @@ const put = (key: string, value: string, consistency?: "strong") =>
 const beliefsIn = ({ marks }: Story) =>
   marks.flatMap(({ lead, label }) => (lead.name === "member" ? label : []));
 const noteIn = ({ marks }: Story) => marks.findLast(({ kind }) => kind === "start")!.note;
-const lastHeld = ({ bands }: Story) =>
-  bands.findLast((band) => band.node === node && band.to === null)?.values.map(({ text }) => text);
+const lastHeld = ({ bands, key }: Story) =>
+  bands
+    .findLast((band) => band.node === node && band.to === null && (band.values[0]!.keyName ?? key) === key)
+    ?.values.map(({ text }) => text);
 
 const empty = await restartAfter(() => Promise.resolve());
 await put("tea", "green");
@@ -70,10 +72,14 @@ test("a restart follows the key that its node missed, up to the delivery", () =>
   expect([early.story.key, lastHeld(early.story)]).toEqual(["cart", undefined]);
   for (const each of [story, exported]) {
     expect([each.key, lastHeld(each), beliefsIn(each)]).toEqual(["cart", ["milk"], beliefs]);
-    expect(each.bars.map(({ text }) => text)).toEqual(["write milk: ok"]);
     expect(each.arrows.map(({ label }) => label)).toContain("hinted handoff");
     expect(noteIn(each)).toBe("loaded 1 key\nvector clock restored");
   }
+  // The export has the user's other key too, which was read meanwhile.
+  expect([story, exported].map(({ bars }) => bars.map(({ text }) => text))).toEqual([
+    ["write milk: ok"],
+    ["write cart = milk: ok", "read tea: green"],
+  ]);
 });
 
 test("a node that missed nothing shows a key that it restored", () => {
