@@ -65,26 +65,24 @@ changes:
   - instead: Delivery on arrival
     what: Causal delivery
     set: { steps.1.do.2.broadcast.order: causal, steps.2.do.broadcast.order: causal }
-    answer: The reply says what B had seen, so C waits for the question.
+    answer: The reply's vector makes C wait for the question.
     label:
       held: { node: C, name: held, text: Yes! }
     before:
       look: [C shows the reply]
       picture:
         diagram:
-          {
-            say:
-              {
-                C shows the reply: { text: "shows “{text}”", tone: bad },
-                C shows the question: the question,
-              },
-          }
+          table: { decision: C shows the reply }
+          say:
+            C shows the reply: { text: "“{text}”", tone: bad }
+            C shows the question: the question
     proof:
       look: [held, C shows the question]
       picture:
         diagram:
+          table: { decision: held, rows: [C delivered, reply needs] }
           say:
-            held: holds “{text}” back
+            held: waits
             C shows the question: { text: shows both, tone: good }
     expect:
       - order: [held, C shows the question, C shows the reply]

@@ -7,7 +7,7 @@ interface Part {
 }
 
 export const chapters: readonly Part[] = [
-  { title: "Order and clocks", numbers: [1, 2, 3, 4, 5, 33] },
+  { title: "Order and clocks", numbers: [1, 2, 3, 4, 52, 5, 33] },
   { title: "Conflicts", numbers: [6, 7, 8, 14, 19] },
   { title: "Quorums", numbers: [9, 10, 12, 34, 26] },
   { title: "Placement and repair", numbers: [16, 11, 13, 15] },
@@ -23,7 +23,11 @@ export const chapters: readonly Part[] = [
 ];
 
 export const paths: readonly (Part & { readonly about: string })[] = [
-  { title: "Causality", about: "What “before” means without a common clock.", numbers: [1, 3, 4, 2, 5, 33] },
+  {
+    title: "Causality",
+    about: "What “before” means without a common clock.",
+    numbers: [1, 3, 4, 52, 2, 5, 33],
+  },
   {
     title: "Replication",
     about: "What replicas guarantee, and how they converge.",

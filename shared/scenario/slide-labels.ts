@@ -61,6 +61,9 @@ function labelsOf({ shot: { look, until, picture }, path, change }: LocatedShot)
     ...(["from", "only", "cone", "concurrent", "next", "cut"] as const).flatMap((field) =>
       at(diagram[field], "picture", "diagram", field),
     ),
+    ...Object.entries(diagram.table ?? {}).flatMap(([field, names]) =>
+      field === "rows" ? [] : at(names, "picture", "diagram", "table", field),
+    ),
     ...Object.entries(picture ?? {}).flatMap(([figure, options]) =>
       Object.keys((options && "say" in options && options.say) || {}).flatMap((name) =>
         at(name, "picture", figure, "say", name),

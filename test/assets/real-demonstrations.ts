@@ -63,6 +63,7 @@ const slow: readonly string[] = [
   "49-raft-log.yaml",
   "50-paxos-chooses-a-value.yaml",
   "51-two-phase-commit-without-a-crash.yaml",
+  "52-vector-clocks.yaml",
 ];
 
 export const slowDemonstrations = demonstrations.filter((file) => slow.includes(file));

@@ -55,6 +55,18 @@ export const order: readonly Mutant[] = [
     violates: [1, 2, 3],
   },
   {
+    file: "52-vector-clocks.yaml",
+    because: "m2 goes to B",
+    change: (source) => replace(source, '"to":"C","text":"m2"', '"to":"B","text":"m2"'),
+    violates: [1, 2, 4],
+  },
+  {
+    file: "52-vector-clocks.yaml",
+    because: "m1 goes to C",
+    change: (source) => replace(source, '"to":"B","text":"m1"', '"to":"C","text":"m1"'),
+    violates: [1, 2, 3],
+  },
+  {
     file: "18-crash-amnesia.yaml",
     because: "the clock is on disk",
     change(source) {

@@ -9,7 +9,7 @@ const found = (typed: string, scenarios = all) =>
 
 it("every lesson is in exactly one chapter, and every lesson of a path exists", () => {
   expect(chaptersWith(all, "").map(({ title }) => title)).toEqual(chapters.map(({ title }) => title));
-  expect(found("").toSorted((a, b) => a! - b!)).toEqual(Array.from({ length: 51 }, (_, index) => index + 1));
+  expect(found("").toSorted((a, b) => a! - b!)).toEqual(Array.from({ length: 52 }, (_, index) => index + 1));
   for (const path of paths) expect(lessonsOf(path, all).map(({ lesson }) => lesson)).toEqual(path.numbers);
 });
 

@@ -139,7 +139,7 @@ async function playALesson(): Promise<void> {
   const { page } = real;
   await real.goTo("Lessons");
   await click(page, "Play Causality");
-  await page.getByText("Causality, lesson 1 of 6").waitFor();
+  await page.getByText("Causality, lesson 1 of 7").waitFor();
   const atSlide = (slide: number) => page.getByText(`Slide ${slide} of`).waitFor();
   await atSlide(1);
   await page.keyboard.press("ArrowRight");

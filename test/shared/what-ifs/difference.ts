@@ -6,6 +6,7 @@ import { propertiesAreRight } from "./properties.ts";
 import { crashedIn } from "./results.ts";
 import { labels, outputs } from "./rows/algorithms.ts";
 import {
+  clocks,
   crossings,
   heldBack,
   ids,
@@ -38,6 +39,7 @@ export const rowChecks: Readonly<Record<TopicKind, RowCheck>> = {
   hearing: hearings,
   leaders,
   commit: commits,
+  clock: clocks,
   order: orders,
   timestamps,
   snapshot: snapshots,

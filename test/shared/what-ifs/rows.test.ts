@@ -93,6 +93,7 @@ const examples: Readonly<Record<TopicKind, () => Compared>> = {
   hearing: listenerCrashes,
   leaders: leaderCrashes,
   commit: leaderCrashes,
+  clock: whatIf(() => shipped(52), drop("TELL", "A", "C")),
   order: senderCrashes,
   timestamps: whatIf(() => shipped(3), drop("BROADCAST", "A", "B")),
   snapshot: saverCrashes,

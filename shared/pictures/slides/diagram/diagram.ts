@@ -10,6 +10,8 @@ import type { EventLog } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type Canvas, type Counts, type Drawn, type Figure, sizeMin } from "../types.ts";
 import { type Card, cardsOf, describeCard } from "./cards.ts";
+import { type ClockTable, clockTableOf, describeClockTable } from "./clock-table.ts";
+import { drawClockTable } from "./draw-clock-table.ts";
 import { handlesOf } from "../handles.ts";
 import { drawCards } from "./draw-cards.ts";
 import { drawCardsBelow } from "./draw-cards-below.ts";
@@ -27,7 +29,7 @@ const crowdings: readonly Crowding[] = [
   { lettersMax: 18, cutsInside: true },
 ];
 /** In multiples of the font size: the room before the first mark and behind the last one, and the largest unit of the axis. */
-const room = { before: 3, beforeWithCards: 2.4, behind: 3.2, unit: 6 };
+const room = { before: 3, beforeWithCards: 2.4, behind: 3.2, behindWithTable: 1.4, unit: 6 };
 
 /** A compact diagram names all its messages. With more marks than these, only the smallest type has room for that. */
 const roomyMarksMax = 12;
@@ -63,6 +65,7 @@ export class Diagram implements Figure {
   readonly eventLog: EventLog;
   readonly story: Story;
   readonly cards: readonly Card[];
+  readonly table: ClockTable | null;
   readonly #whole: Story;
   readonly #script: Script;
   readonly #lanes: readonly Lane[];
@@ -77,6 +80,7 @@ export class Diagram implements Figure {
     this.#lanes = script.lanes ?? this.#whole.order.map((node) => laneOf(this.#whole, node));
     this.#clients = [...new Set(this.#whole.bars.flatMap(({ client }) => client ?? []))];
     this.cards = cardsOf(eventLog, script, this.nodes);
+    this.table = script.table ? clockTableOf(eventLog, this.story, this.nodes, script.table) : null;
   }
 
   /** Those that have a lane. */
@@ -94,11 +98,22 @@ export class Diagram implements Figure {
   }
 
   get description(): string {
-    return [descriptionOf(this.story, this.#lanes), ...this.cards.map(describeCard)].join(" ");
+    const table = this.table === null ? [] : [describeClockTable(this.table)];
+    return [descriptionOf(this.story, this.#lanes), ...this.cards.map(describeCard), ...table].join(" ");
+  }
+
+  get #sharesRoom(): boolean {
+    return this.cards.length > 0 || this.table !== null;
   }
 
   /** `type`: the font size in pixels, for a diagram that is not on a slide. */
   draw(canvas: Canvas, selected: number | null, type?: number): DrawnDiagram {
+    const { layers, missing, rest } = drawClockTable(this.table, canvas);
+    const drawn = this.#drawLanes(rest, selected, type);
+    return { ...drawn, layers: [...drawn.layers, ...layers], missing: [...drawn.missing, ...missing] };
+  }
+
+  #drawLanes(canvas: Canvas, selected: number | null, type: number | undefined): DrawnDiagram {
     if (type !== undefined) return this.#drawIn(canvas, selected, type, (sizeMin * type) / 22);
     const rows = this.#lanes.length + this.#clients.length * 0.6;
     // Every band of an algorithm has words, so a dense diagram of one begins with smaller type.
@@ -106,7 +121,7 @@ export class Diagram implements Figure {
     const isCrowded = this.#script.isCompact === true && this.story.marks.length > roomyMarksMax;
     const [first, ...smaller] = ems
       // A change of size would move the cards between slides, and hide what has changed in them.
-      .filter((em) => em === ems.at(-1) || (this.cards.length === 0 && !isCrowded))
+      .filter((em) => em === ems.at(-1) || (!this.#sharesRoom && !isCrowded))
       .filter((em) => em === ems.at(-1) || (length * 1.3 + 10) * em <= canvas.width || length === 0)
       .filter((em) => em === ems.at(-1) || canvas.height / (rows + 0.8) >= em * 5.6);
     let best = this.#drawIn(canvas, selected, first!, sizeMin);
@@ -140,7 +155,7 @@ export class Diagram implements Figure {
     const rows = slideRowsOf(this.story, { height, em, lanes: this.#lanes }, slide);
     const cards = below ?? drawCards(this.cards, rows, canvas);
     const width = Math.min(canvas.width, cards.left + em * 0.5);
-    const before = em * (this.cards.length === 0 ? room.before : room.beforeWithCards);
+    const before = em * (this.#sharesRoom ? room.beforeWithCards : room.before);
     const still = { ...canvas, width, height, em, lanes: this.#lanes, slide };
     const plot = plotOf(still);
     // An accented message that ends in the air needs room for its words.
@@ -168,10 +183,15 @@ export class Diagram implements Figure {
         canvas.measure(text, { size: em * 1.05, weight: 650 }),
       ),
     );
-    const free = plot.right - plot.left - before - Math.max(em * room.behind, widest + em * 2.2);
+    const behind =
+      this.table !== null && widest === 0
+        ? em * room.behindWithTable
+        : Math.max(em * room.behind, widest + em * 2.2);
+    const free = plot.right - plot.left - before - behind;
     const unit = Math.min(em * room.unit, Math.max(free, em) / span);
     const frame: Frame = { ...still, unit, left: -(before + (free - unit * span) / 2) / unit };
-    const picture = pictureOf(this.story, frame, focusOf(this.story, this.#script, this.#lanes, selected));
+    const focus = focusOf(this.story, this.#script, this.#lanes, selected, this.table);
+    const picture = pictureOf(this.story, frame, focus);
     return {
       ...picture,
       layers: [...picture.layers, ...cards.layers],

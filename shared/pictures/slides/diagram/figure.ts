@@ -10,7 +10,7 @@ import { isRequest, requestOf } from "../../../trace/clients/requests.ts";
 import { detailOf } from "../../../events/typed.ts";
 import { Diagram } from "./diagram.ts";
 import { filledIn } from "./fill-in.ts";
-import type { Script } from "./script.ts";
+import type { Script, TableScript } from "./script.ts";
 import { unawaitedSends } from "./unawaited.ts";
 import type { Shot } from "../shot.ts";
 import type { Figure } from "../types.ts";
@@ -67,12 +67,25 @@ export function scriptOf(options: DiagramOptions, shot: Shot): Script {
     hasRoles: options.roles,
     states: options.states,
     clocks: options.clocks,
+    table: options.table && tableOf(options.table, shot),
     hasVersions: options.versions,
     cone: one(options.cone),
     concurrent: all(options.concurrent),
     next: all(options.next),
     cut: options.cut && all(options.cut),
   };
+}
+
+/** Undefined when the run lacks one of its events. */
+function tableOf(table: NonNullable<DiagramOptions["table"]>, shot: Shot): TableScript | undefined {
+  const of = (kind: TableScript["kind"], labels: readonly string[], names: readonly string[] = []) => {
+    const events = labels.flatMap((label) => shot.labelled(label) ?? []);
+    return events.length < labels.length ? undefined : { kind, events, names };
+  };
+  if ("clock" in table) return of("clock", [table.clock]);
+  if ("question" in table) return of("question", [table.question]);
+  if ("compare" in table) return of("compare", table.compare, table.compare);
+  return of("decision", [table.decision], table.rows);
 }
 
 /**

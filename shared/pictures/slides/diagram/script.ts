@@ -9,6 +9,15 @@ import type { ValueTone } from "../../story/tones.ts";
 
 type Clocks = "none" | "lamport" | "vector";
 
+/** The table beside the lanes. */
+export interface TableScript {
+  readonly kind: "clock" | "question" | "compare" | "decision";
+  /** Two for a comparison, and otherwise one. */
+  readonly events: readonly RecordedEvent[];
+  /** The names of its rows, where the author gives them. */
+  readonly names: readonly string[];
+}
+
 /** Events that lie after the diagram's moment are ignored. */
 export interface Script {
   /** The run up to its last slide. It gives the scale, so that nothing moves when a slide adds events. */
@@ -58,6 +67,7 @@ export interface Script {
   /** The fields of the nodes that stand beside their lanes. */
   readonly states?: readonly ShownField[] | undefined;
   readonly clocks?: Clocks | undefined;
+  readonly table?: TableScript | undefined;
   /** Whether values show their version vectors, tags, timestamps, or terms and indexes. */
   readonly hasVersions?: boolean | undefined;
   /** The names of events, by their ids. With these, the words of a mark and its clock are one label. */

@@ -6,6 +6,7 @@ import type { Lane } from "../../story/picture/rows.ts";
 import type { Focus, Stressed } from "../../story/picture/sheet.ts";
 import type { Arrow, Mark, Story, Stub, Value } from "../../story/types.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
+import type { ClockTable, VectorRow } from "./clock-table.ts";
 import type { Script } from "./script.ts";
 
 /** The events at the ends of a message. */
@@ -59,6 +60,7 @@ export function focusOf(
   script: Script,
   lanes: readonly Lane[],
   selected: number | null,
+  table: ClockTable | null,
 ): Focus {
   const marksOf = (events: readonly (RecordedEvent | undefined)[] = []): Mark[] =>
     events.flatMap((event) => story.markOf.get(event?.id ?? 0) ?? []);
@@ -72,16 +74,18 @@ export function focusOf(
     marksOf(script.concurrent),
     marksOf(script.next),
   ];
+  const tabled = new Map(table?.rows.flatMap((row) => (row.mark ? [[row.mark, row] as const] : [])));
   return {
     selected: [],
     marked: new Set(marksOf([script.decision?.event])),
     request: null,
     hasCones: false,
     slide: {
-      stress: stressOf(story, script),
+      stress: withRows(stressOf(story, script), story, tabled),
       accented: messagesOf(script.accented),
       cited: messagesOf(script.cited),
-      clocks: clocksOf(story, script, lanes),
+      clocks: clocksOf(story, script, lanes, tabled),
+      clockTones: new Map([...tabled].map(([mark, { tone }]) => [mark, tone])),
       isSketch: script.names !== undefined,
       cone: cone ?? null,
       pair: pair.length === 2 && clicked === undefined ? [pair[0]!, pair[1]!] : null,
@@ -124,6 +128,21 @@ function stressOf(
   return stress;
 }
 
+/** The marks of a table stand out in the colours of their rows, and so do the messages that carry their clocks. */
+function withRows(
+  stress: ReadonlyMap<Stressed, string> | null,
+  { arrows, stubs }: Story,
+  tabled: ReadonlyMap<Mark, VectorRow>,
+): ReadonlyMap<Stressed, string> | null {
+  if (tabled.size === 0) return stress;
+  const coloured = new Map(stress);
+  for (const [mark, { tone }] of tabled) {
+    const sent = [...arrows, ...stubs].filter((part) => part.from === mark && stress?.has(part) === true);
+    for (const part of [mark, ...sent]) coloured.set(part, tone);
+  }
+  return coloured;
+}
+
 /** A read's result comes from all the answers that it has waited for, and not only from the last. */
 const answersBefore = ({ arrows }: Story, { events, request, node, x }: Mark): Arrow[] =>
   events.some(isReply)
@@ -140,12 +159,17 @@ function clocksOf(
   story: Story,
   { clocks = "none", clockText }: Script,
   lanes: readonly Lane[],
+  tabled: ReadonlyMap<Mark, VectorRow>,
 ): ReadonlyMap<Mark, string> {
   if (clocks === "none") return new Map();
   const lamport = lamportClocks(story);
   return new Map(
     story.marks.flatMap((mark) => {
-      const vector = `⟨${lanes.map(({ nodes }) => mark.clock[nodes[0]!] ?? 0).join(",")}⟩`;
+      // A clock that the table leaves to the class is not given away at its mark.
+      const entries =
+        tabled.get(mark)?.entries.map(({ text }) => text) ??
+        lanes.map(({ nodes }) => mark.clock[nodes[0]!] ?? 0);
+      const vector = `⟨${entries.join(",")}⟩`;
       const usual = clocks === "vector" ? vector : `L = ${lamport.get(mark)}`;
       const text = clockText === undefined ? usual : clockText(usual, mark.lead);
       return text === null ? [] : [[mark, text] as const];

@@ -49,7 +49,7 @@ export type TopicKind =
   | ("hint" | "read repair" | "handover" | "exchange" | "bootstrap")
   | ("verdicts" | "belief" | "spread" | "hearing")
   | ("leaders" | "commit")
-  | ("order" | "timestamps" | "snapshot" | "crossing" | "ids" | "shows" | "holds back" | "receives")
+  | ("clock" | "order" | "timestamps" | "snapshot" | "crossing" | "ids" | "shows" | "holds back" | "receives")
   | ("result" | "outputs" | "label");
 
 /** What a topic is about, for programs. */

@@ -176,7 +176,7 @@ function labelOnSlide(
   { colour, hasBar }: { readonly colour: string; readonly hasBar: boolean },
 ): void {
   const { em, story, rows } = sheet;
-  const { stress, clocks, isSketch } = sheet.focus.slide!;
+  const { stress, clocks, clockTones, isSketch } = sheet.focus.slide!;
   const isStressed = stress?.has(mark) === true;
   const isFaint = stress !== null && !isStressed;
   const label = labelOf(mark);
@@ -218,7 +218,8 @@ function labelOnSlide(
   } as const;
   const clock = clocks.get(mark);
   const font = { ...sheet.font(isStressed ? 1.15 : 0.95, isStressed ? 700 : 500), isMono: true };
-  const clockLines = clock === undefined ? [] : [{ text: clock, fill: "accent", font }];
+  const clockLines =
+    clock === undefined ? [] : [{ text: clock, fill: clockTones?.get(mark) ?? "accent", font }];
   if (isSketch === true && clock !== undefined && lines.length > 0) {
     // Between lanes that are close together there is room for one line only.
     const isLow = rows.pitch < em * 3.4;

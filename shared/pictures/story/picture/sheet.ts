@@ -43,6 +43,8 @@ interface SlideFocus {
   /** The messages that the words above the picture speak of. They are never faint. */
   readonly cited?: ReadonlySet<Arrow | Stub>;
   readonly clocks: ReadonlyMap<Mark, string>;
+  /** The colours of the clocks that are also rows of a table. */
+  readonly clockTones?: ReadonlyMap<Mark, string>;
   /** In a sketch, a mark's words and clock are one label, and no leader line runs through a label. */
   readonly isSketch?: boolean;
   readonly cone: Mark | null;

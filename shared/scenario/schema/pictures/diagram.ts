@@ -28,6 +28,16 @@ export type ShownField = z.infer<typeof shownFieldSchema>;
 
 const pair = z.tuple([label, label]);
 
+const tableSchema = z.union([
+  z.strictObject({ clock: label.describe("How this event's vector clock is computed.") }),
+  z.strictObject({ question: label.describe("The same, with the result left to the class.") }),
+  z.strictObject({ compare: pair.describe("Two vector clocks, compared entry by entry.") }),
+  z.strictObject({
+    decision: label.describe("What the node decided at this event, with the vectors that it compared."),
+    rows: z.array(fieldName).optional().describe("The names of those vectors."),
+  }),
+]);
+
 export const diagramSchema = z
   .strictObject({
     keys: z
@@ -58,6 +68,7 @@ export const diagramSchema = z
         "Fields that are shown beside each lane: those of an algorithm's state and disk, or Raft's role, term, vote, votes, leader, log, commit and copies.",
       ),
     clocks: z.enum(["none", "lamport", "vector"]),
+    table: tableSchema.describe("A table of vectors beside the lanes."),
     versions: z
       .boolean()
       .describe(

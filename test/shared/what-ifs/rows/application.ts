@@ -89,6 +89,31 @@ function labelledIn({ record }: Run, label: string, { runs }: Compared): Recorde
   )[Number(nth) - 1];
 }
 
+/** Counts the application's events that lead to this one, and so reads no clock. */
+function pastOf({ record: { events } }: Run, last: RecordedEvent): RecordedEvent[] {
+  const counted = events.filter((event) => event.type !== "lost" && field(event, "vector") !== undefined);
+  const past = new Set([last]);
+  for (const { node, id, message } of past)
+    for (const event of counted)
+      if (event.id < id && (event.node === node || (message !== undefined && event.message === message)))
+        past.add(event);
+  return [...past];
+}
+
+/** The key of a subject is the label of the event whose clock the answer computes. */
+export const clocks = checkedBy({
+  subjects({ runs: { scenario } }) {
+    const table = scenario.proof?.picture?.diagram?.table;
+    return table !== undefined && "clock" in table ? [{ key: table.clock }] : [];
+  },
+  read(run, { key }, compared) {
+    const event = labelledIn(run, key!, compared);
+    if (event === undefined) return { value: null };
+    const past = pastOf(run, event);
+    return { value: run.record.nodes.map((node) => past.filter((each) => each.node === node).length) };
+  },
+});
+
 function knowsOf(later: RecordedEvent, earlier: RecordedEvent): boolean {
   const [known, own] = [later, earlier].map((event) => field(event, "vector") as Record<string, number>);
   return (known![earlier.node] ?? 0) >= own![earlier.node]!;

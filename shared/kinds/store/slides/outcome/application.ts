@@ -33,14 +33,56 @@ function worded({ left: { scenario }, quoted }: Runs, text: string): string {
 
 const isTell = ({ type, name }: RecordedEvent): boolean => type === "receive" && name === "TELL";
 
+/** "B's send of m2" */
+function eventName(
+  node: string | undefined,
+  { type, text }: { readonly type?: string | undefined; readonly text?: string | undefined },
+): string {
+  const owner = node === undefined ? "the" : `${node}'s`;
+  return `${owner} ${type === "send" || type === "receive" ? `${type} of` : "event"} ${text}`;
+}
+
+/** `entries`: null when the event does not happen. */
+const clockCell = (entries: readonly number[] | null): string =>
+  entries === null ? "never happens" : `⟨${entries.join(",")}⟩`;
+const clockPredicate = (entries: readonly number[] | null): string =>
+  `${entries === null ? "" : "has the clock "}${clockCell(entries)}`;
+
+/** For a lesson whose answer computes the vector clock of an event. */
+function clockTopics({ left }: Runs): Topic[] {
+  const { label, proof } = left.scenario;
+  const table = proof?.picture?.diagram?.table;
+  if (table === undefined || !("clock" in table)) return [];
+  const eventIn = ({ eventLog }: SettledRun) => labelled(eventLog.all, label, table.clock);
+  const asked = eventIn(left);
+  if (asked === undefined || fieldOf(asked, "vector") === undefined || fieldOf(asked, "text") === undefined)
+    return [];
+  const name = eventName(asked.node, { type: asked.type, text: textOf(asked) });
+  return [
+    topic({
+      about: { kind: "clock", key: table.clock },
+      name: `the clock of ${name}`,
+      isMain: true,
+      read(run) {
+        const event = eventIn(run);
+        const clock = event && fieldOf(event, "vector");
+        return { value: clock ? run.record.nodes.map((node) => clock[node] ?? 0) : null, events: [event] };
+      },
+      cell: clockCell,
+      sentence: (entries) => `${name} ${clockPredicate(entries)}`,
+      instead: (entries) => `it ${clockPredicate(entries)}`,
+    }),
+  ];
+}
+
 /** For the application's events that the lesson expects to be concurrent. */
-const concurrencyTopics = ({ left: { scenario } }: Runs): Topic[] =>
+const concurrencyTopics = ({ left: { scenario, eventLog } }: Runs): Topic[] =>
   scenario.expect.flatMap((expectation) => {
     if (!("concurrent" in expectation)) return [];
     const names = expectation.concurrent.flatMap((label) => {
       const match = scenario.label[label]!;
       if ("action" in match || match.text === undefined) return [];
-      return `${match.node}'s ${match.type === "send" || match.type === "receive" ? `${match.type} of` : "event"} ${match.text}`;
+      return eventName(match.node ?? labelled(eventLog.all, scenario.label, label)?.node, match);
     });
     if (names.length < expectation.concurrent.length) return [];
     return topic({
@@ -202,7 +244,9 @@ function snapshotTopics(runs: Runs): Topic[] {
 }
 
 export const applicationTopics = (runs: Runs): Topic[] => [
-  ...[concurrencyTopics, timestampTopics, snapshotTopics, idTopics].flatMap((topicsOf) => topicsOf(runs)),
+  ...[clockTopics, concurrencyTopics, timestampTopics, snapshotTopics, idTopics].flatMap((topicsOf) =>
+    topicsOf(runs),
+  ),
   ...textTopics(runs, "shows", shownIn),
   ...textTopics(runs, "holds back", heldIn),
   ...textTopics(runs, "receives", (lane) => lane.filter(isTell)),
