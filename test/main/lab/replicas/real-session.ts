@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeState } from "../../../../shared/contract/contract.ts";
 import { type Draw, drawFrom } from "../../../../shared/draw.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
+import { clockFlaws } from "../../../shared/improvised/clocks/check.ts";
 import { falsehoods } from "../../../shared/improvised/replicas/compare.ts";
 import {
   clusterFor,
@@ -68,7 +69,7 @@ export async function playReal(
       const findings = (await lastingFalsehoods(lab)).map((text) => `${text}, after step ${step} (${name})`);
       if (findings.length > 0) return { findings, done };
     }
-    return { findings: [], done };
+    return { findings: clockFlaws({ seed, events: await lab.recorded() }), done };
   } finally {
     await lab.close();
   }

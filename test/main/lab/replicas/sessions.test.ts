@@ -2,6 +2,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { drawFrom } from "../../../../shared/draw.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
+import { clockFlaws } from "../../../shared/improvised/clocks/check.ts";
 import { keySentence } from "../../../shared/improvised/replicas/compare.ts";
 import { eventually, RunningLab } from "../running-lab.ts";
 import { lastingFalsehoods, takeRealStep } from "./real-session.ts";
@@ -25,6 +26,7 @@ it("a resumed session begins with the values, tombstones and strong keys that su
   const lab = await labWithData();
   await lab.call("partition.make", { kind: "isolate", node: "node-3" });
   await lab.call("data.put", { node: "node-2", key: "cart", value: "eggs" });
+  expect(clockFlaws({ seed: 1, events: await lab.recorded() })).toEqual([]);
   expect(await takeRealStep(lab, drawFrom(1), "cluster.resume")).toBeNull();
   expect(await lastingFalsehoods(lab)).toEqual([]);
   const eventLog = EventLog.of(await lab.recorded());

@@ -16,6 +16,8 @@ import type { Check } from "../checks.ts";
 import { historyOf, picturesOf } from "../picture.ts";
 import type { Session } from "../session.ts";
 
+type Recording = Pick<Session, "seed" | "events">;
+
 const textOf = (clock: VectorClock | null | undefined): string =>
   clock == null ? "none" : JSON.stringify(Object.entries(clock).sort(([a], [b]) => a.localeCompare(b)));
 
@@ -83,7 +85,7 @@ function uncounted(session: Session, eventLog: EventLog, story: Story): string[]
   ];
 }
 
-function falseOrders(session: Session, eventLog: EventLog, story: Story): string[] {
+function falseOrders(session: Recording, eventLog: EventLog, story: Story): string[] {
   const [truth, draw] = [new Causality(eventLog), drawFrom(session.seed)];
   const marks = draw.shuffled(story.marks).slice(0, 60);
   const byNode: Story = { ...story, eventClock: "node" };
@@ -100,16 +102,19 @@ function falseOrders(session: Session, eventLog: EventLog, story: Story): string
 
 /** The session as a window gets it: live in batches, and from a keyframe on. Each comes with the marks to compare. */
 function* otherViews(
-  { events, seed }: Session,
+  { events, seed }: Recording,
   marks: readonly Mark[],
 ): Generator<[string, EventLog, Mark[]]> {
   const [draw, live, keyframes] = [drawFrom(seed), new EventLog(), new Keyframes({ interval: 200 })];
+  const isReordered = events.some(({ at }, index) => at < (events[index - 1]?.at ?? at));
   for (let done = 0; done < events.length;) {
     const batch = events.slice(done, (done += draw.between(1, 400)));
     live.append(batch);
     keyframes.take(batch);
     const isNew = ({ events: own }: Mark) => batch[0]!.id <= own.at(-1)!.id && own.at(-1)!.id <= done;
-    yield ["live", live, marks.filter(isNew)];
+    // A real node's message may be recorded after its arrival. Until then, the marks behind it have no clock.
+    const isWhole = (mark: Mark) => diagramClockOf(live, mark.lead) !== null || !isReordered;
+    yield ["live", live, marks.filter((mark) => isNew(mark) && isWhole(mark))];
   }
   for (const { keyframe, opening } of draw.shuffled([...keyframes.all()]).slice(0, 3)) {
     const part = new EventLog(opening);
@@ -124,7 +129,7 @@ function* otherViews(
   }
 }
 
-function changed(session: Session, story: Story): string[] {
+function changed(session: Recording, story: Story): string[] {
   const flaws: string[] = [];
   const compare = (view: string, mark: Mark, clock: VectorClock | null | undefined) => {
     const usual = story.markOf.get(mark.events[0]!.id)?.diagramClock;
@@ -138,13 +143,16 @@ function changed(session: Session, story: Story): string[] {
   return flaws;
 }
 
-export const check: Check = (session) => {
-  const eventLog = historyOf(session);
-  const story = unfilteredStory(eventLog);
+/** What can be checked without the user's log. */
+export function clockFlaws(session: Recording, story = unfilteredStory(historyOf(session))): string[] {
   return [
     ...miscounted(story),
-    ...uncounted(session, eventLog, story),
-    ...falseOrders(session, eventLog, story),
+    ...falseOrders(session, historyOf(session), story),
     ...changed(session, story),
   ];
+}
+
+export const check: Check = (session) => {
+  const story = unfilteredStory(historyOf(session));
+  return [...uncounted(session, historyOf(session), story), ...clockFlaws(session, story)];
 };
