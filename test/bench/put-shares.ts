@@ -2,7 +2,8 @@
  * The rate of eventual puts as a share of another cluster's: that of the release 139d98c, or one without TLS.
  *
  * The speed of a machine can change by a quarter between two runs, which hides a difference of a few percent. So both
- * clusters are up together, and the load goes to one and then to the other, in short slices.
+ * clusters are up together, and the load goes to one and then to the other, in short slices. Of two equal clusters, the
+ * one that is started first measures about 3 % slower, so they take turns in that too.
  */
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
@@ -12,7 +13,7 @@ import { httpRequest, runLoad } from "../../main/speed/http-load.ts";
 import { TestAuthority, trust } from "../certificates.ts";
 import { release, unpackRelease } from "../main/worker/old/release.ts";
 import { withCluster, withProcesses } from "./processes.ts";
-import { median, report } from "./report.ts";
+import { report } from "./report.ts";
 
 interface Cluster {
   readonly ports: readonly number[];
@@ -24,7 +25,7 @@ type Pair = readonly [Cluster, Cluster];
 const body = JSON.stringify({ value: "x".repeat(100) });
 const request = (n: number, port: number) => httpRequest("PUT", `/api/v1/data/key-${n % 1000}`, port, body);
 const sliceMs = 750;
-const pairs = 5;
+const pairs = 6;
 
 /** Clients keep their connections, so the handshakes are not part of a slice. */
 function openSecurely({ ports }: Cluster, connections: number): Promise<Socket[]> {
@@ -71,30 +72,40 @@ async function measure(clusters: Pair, connections: number) {
   return { ...first, later: (await compare(clusters, connections, 3_000)).percent };
 }
 
-/** `measurePair` starts two new clusters. */
+/** Runs `use` with a new cluster. */
+type Starter = <Result>(use: (cluster: Cluster) => Promise<Result>) => Promise<Result>;
+
+const mean = (values: readonly number[]): number => values.reduce((sum, each) => sum + each) / values.length;
+
 async function reportShare(
   heading: { readonly bench: string; readonly unit: string; readonly target: number },
-  measurePair: () => ReturnType<typeof measure>,
+  [withOwn, withOther]: readonly [Starter, Starter],
+  connections: number,
 ): Promise<void> {
   const runs: Awaited<ReturnType<typeof measure>>[] = [];
-  for (let pair = 0; pair < pairs; pair++) runs.push(await measurePair());
+  while (runs.length < pairs) {
+    runs.push(await withOwn((own) => withOther((other) => measure([own, other], connections))));
+    runs.push(await withOther((other) => withOwn((own) => measure([own, other], connections))));
+  }
   const percents = runs.map(({ percent }) => Math.round(percent));
-  const later = Math.round(median(runs.map((run) => run.later)));
-  const usPerPut = [0, 1].map((index) => Math.round(median(runs.map((run) => run.usPerPut[index]!))));
-  report({ ...heading, value: median(percents), better: "higher", detail: { later, percents, usPerPut } });
+  const later = Math.round(mean(runs.map((run) => run.later)));
+  const usPerPut = [0, 1].map((index) => Math.round(mean(runs.map((run) => run.usPerPut[index]!))));
+  const value = Math.round(mean(runs.map(({ percent }) => percent)));
+  report({ ...heading, value, better: "higher", detail: { later, percents, usPerPut } });
 }
 
-const withThree = <Result>(
-  flags: readonly string[],
-  use: (cluster: Cluster) => Promise<Result>,
-  entry?: string,
-) => withCluster(3, flags, (ports, pids) => use({ ports, pids }), entry);
+const three =
+  (flags: readonly string[], entry?: string): Starter =>
+  (use) =>
+    withCluster(3, flags, (ports, pids) => use({ ports, pids }), entry);
 
 function putBesideRelease(bench: string, connections: number): Promise<void> {
   return withProcesses((dir) => {
     const entry = unpackRelease(dir);
-    return reportShare({ bench, unit: `% of ${release}`, target: 95 }, () =>
-      withThree([], (own) => withThree([], (old) => measure([own, old], connections), entry)),
+    return reportShare(
+      { bench, unit: `% of ${release}`, target: 95 },
+      [three([]), three([], entry)],
+      connections,
     );
   });
 }
@@ -107,10 +118,8 @@ export function put64WithTls(): Promise<void> {
   return withProcesses((dir) => {
     const { flags, ca } = new TestAuthority(dir).issue("node");
     trust(ca);
-    return reportShare({ bench: "put-64-tls", unit: "% of the rate without TLS", target: 80 }, () =>
-      withThree(flags, (secure) =>
-        withThree([], (plain) => measure([{ ...secure, isTls: true }, plain], 64)),
-      ),
-    );
+    const withSecure: Starter = (use) => three(flags)((cluster) => use({ ...cluster, isTls: true }));
+    const heading = { bench: "put-64-tls", unit: "% of the rate without TLS", target: 80 };
+    return reportShare(heading, [withSecure, three([])], 64);
   });
 }
