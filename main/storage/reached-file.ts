@@ -41,6 +41,7 @@ export class ReachedFile {
   readonly #disk = new RealDisk();
   readonly #path: string;
   readonly #bytes = Buffer.alloc(fileBytes);
+  readonly #checked = this.#bytes.subarray(0, crcAt);
   #file: DiskFile | null = null;
   #noted: Position | null = null;
   #isGivenUp = false;
@@ -59,8 +60,10 @@ export class ReachedFile {
   note(position: Position): void {
     if (this.#isGivenUp || position === this.#noted) return;
     const bytes = this.#bytes;
-    bytes.writeBigUInt64LE(BigInt(position), magic.length);
-    bytes.writeUInt32LE(crc32(bytes.subarray(0, crcAt)), crcAt);
+    // Without a BigInt, because this runs in every commit.
+    bytes.writeUInt32LE(position % 2 ** 32, magic.length);
+    bytes.writeUInt32LE(Math.floor(position / 2 ** 32), magic.length + 4);
+    bytes.writeUInt32LE(crc32(this.#checked), crcAt);
     const isWritten = this.#ignoringErrors(() => {
       this.#file ??= this.#open();
       this.#file.write(bytes, 0);

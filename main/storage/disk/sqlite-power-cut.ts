@@ -33,6 +33,8 @@ export interface WalPosition {
   /** Salts of this use of the log: a log that is begun anew gets other ones. */
   readonly salts: bigint;
   readonly frame: number;
+  /** A position that was read later has a higher number. */
+  readonly number: number;
 }
 
 export class SqlitePowerCut {
@@ -40,6 +42,7 @@ export class SqlitePowerCut {
   /** See `letGo`. */
   readonly #index: number;
   readonly #head = Buffer.alloc(indexHeadBytes);
+  #reads = 0;
   #flushed: WalPosition;
 
   /** The database must be open in this process and have been read at least once. Everything in it counts as flushed. */
@@ -71,13 +74,8 @@ export class SqlitePowerCut {
    * Call it after every commit that SQLite flushed (`synchronous = FULL`). After a flush by somebody else, pass how far
    * the log reached when that flush began.
    */
-  flushed(upTo?: WalPosition): void {
-    const now = this.#position();
-    // The log was begun anew since: everything from before is in the database, and flushed there.
-    if (upTo !== undefined && upTo.salts !== now.salts) return;
-    const { salts, frame } = upTo ?? now;
-    const isBehind = this.#flushed.salts === salts && this.#flushed.frame > frame;
-    if (!isBehind) this.#flushed = { salts, frame };
+  flushed(upTo: WalPosition = this.#position()): void {
+    if (upTo.number > this.#flushed.number) this.#flushed = upTo;
   }
 
   /** Takes back every commit after the last flushed one. Returns how many commits that were. */
@@ -106,6 +104,7 @@ export class SqlitePowerCut {
     return {
       salts: this.#head.readBigUInt64LE(saltsAt),
       frame: this.#head.readUInt32LE(lastFrameAt),
+      number: ++this.#reads,
     };
   }
 

@@ -9,8 +9,8 @@ import { messageBytes } from "./frames.ts";
 const bytesMax = 2 * 1024 * 1024;
 
 export class Unflushed {
-  readonly messages: OutgoingMessage[] = [];
-  readonly #sizes: number[] = [];
+  messages: OutgoingMessage[] = [];
+  #sizes: number[] = [];
   #bytes = 0;
 
   /** `plainBytes` is the size of the encoded message before compression. */
@@ -22,7 +22,10 @@ export class Unflushed {
   }
 
   clear(): void {
-    this.messages.length = this.#sizes.length = this.#bytes = 0;
+    // New arrays are cheaper than setting the length, and this runs in every turn.
+    this.messages = [];
+    this.#sizes = [];
+    this.#bytes = 0;
   }
 
   /** Forgets the messages up to and including this one. */

@@ -48,8 +48,8 @@ function valueBytes(value: unknown): number {
   let bytes = objectOverhead;
   if (Array.isArray(value)) for (const item of value) bytes += fieldOverhead + valueBytes(item);
   else
-    for (const [name, field] of Object.entries(value))
-      bytes += fieldOverhead + name.length + valueBytes(field);
+    for (const name of Object.keys(value))
+      bytes += fieldOverhead + name.length + valueBytes((value as Record<string, unknown>)[name]);
   return bytes;
 }
 

@@ -12,7 +12,7 @@ class Turn {
   /** Mutations whose predecessors have not been looked up. */
   readonly unread: (readonly Mutation[])[] = [];
   newest: Map<string, Mutation> | undefined;
-  readonly replaced: Mutation[] = [];
+  replaced: Mutation[] | undefined;
 }
 
 export class UnsavedRows {
@@ -45,7 +45,7 @@ export class UnsavedRows {
   }
 
   committed(): void {
-    for (const row of this.#committing?.replaced ?? []) this.#count(row, -1);
+    this.#committing?.replaced?.forEach((row) => this.#count(row, -1));
     this.#committing = null;
   }
 
@@ -64,7 +64,7 @@ export class UnsavedRows {
         newest.get(name) ?? this.#committing?.newest?.get(name) ?? this.#tables.mutation(module, table, key);
       newest.set(name, mutation);
       if (old === undefined) continue;
-      turn.replaced.push(old);
+      (turn.replaced ??= []).push(old);
       this.#count(old, 1);
     }
   }
