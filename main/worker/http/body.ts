@@ -57,6 +57,7 @@ export async function readJson(
   const bytes = isPacked && sent.length > 0 ? unpack(sent, bytesMax) : sent;
   const refusal = uploads.reserve(request, bytes.length);
   if (refusal !== null) throw refusal;
+  if (inFlight.lacksRoom(bytes.length)) await inFlight.wait(bytes.length);
   inFlight.parsing(request, bytes.length);
   return decodeJson(request, bytes, expected, limits);
 }

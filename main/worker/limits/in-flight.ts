@@ -1,6 +1,6 @@
 /**
  * The budget of all work in flight: whatever the data and the connections leave of the heap. A request that does not fit
- * is refused with 503 `busy`, so nothing is refused while the heap is safe.
+ * is refused with 503 `busy`, so nothing is refused while the heap is safe. A small body first waits (./waiting-bodies).
  *
  * A request counts from its first bytes until the core has responded, also if its client has gone. The kind of node adds
  * what it keeps beyond that, such as a write that some replica has not acknowledged. The heap itself cannot be measured
@@ -13,6 +13,7 @@ import type { IncomingMessage } from "node:http";
 import { HttpError } from "../http/http.ts";
 import { heapBytesMax, mebibyte, programBytes } from "./heap.ts";
 import { smallBytesMax } from "./uploads.ts";
+import { parsedBytesMax, WaitingBodies } from "./waiting-bodies.ts";
 
 /** What a node holds besides its open requests, in bytes of the heap. */
 export interface Holdings {
@@ -29,7 +30,7 @@ export interface Holdings {
 const heapShare = 0.65;
 /** A socket, and what Node's HTTP server adds to it. */
 const connectionBytes = { socket: 3_500, server: 8_500 };
-/** So much of any body may arrive: an operator's command must get through. */
+/** So much of any body may arrive, and does not wait: an operator's command must get through. */
 const uncountedBytesMax = 4_096;
 /** A parsed body is counted as twice its text, which allows for two bytes a character, plus this. */
 const requestBytes = 4_096;
@@ -47,6 +48,7 @@ export class InFlight {
   readonly #roomBytes: number;
   /** A full node still serves reads and deletes, and tells writers that it is full. */
   readonly #bytesMin: number;
+  readonly #waiting: WaitingBodies;
   #openBytes = 0;
   #arrivingBytes = 0;
   readonly #bodies = new WeakMap<IncomingMessage, number>();
@@ -54,6 +56,7 @@ export class InFlight {
   constructor(heapBytes: number) {
     this.#roomBytes = Math.floor(heapShare * Math.max(heapBytes - programBytes, heapBytes / 4));
     this.#bytesMin = Math.floor(Math.max(8 * mebibyte, heapBytes / 16));
+    this.#waiting = new WaitingBodies(Math.min(64 * mebibyte, heapBytes / 4), () => this.#freeBytes);
   }
 
   get bytes(): number {
@@ -75,6 +78,17 @@ export class InFlight {
     return this.#heapBytes > this.bytesMax;
   }
 
+  /** True when a complete body should `wait` before it is parsed. Only open requests are sure to make room for it. */
+  lacksRoom(length: number): boolean {
+    if (length <= uncountedBytesMax || length > smallBytesMax) return false;
+    return !this.#waiting.isEmpty || (this.#openBytes > 0 && parsedBytesMax(length) > this.#freeBytes);
+  }
+
+  /** Returns undefined when too many bodies wait. In either case, `open` may still refuse the request. */
+  wait(length: number): Promise<void> | undefined {
+    return this.#waiting.add(length);
+  }
+
   /** Counts a request until `close`. `length` is that of its body or value. Throws HttpError "busy". */
   open(bytes: number, length: number): void {
     const used = this.#heapBytes;
@@ -92,7 +106,9 @@ export class InFlight {
    */
   arriving(fromBytes: number, toBytes: number): boolean {
     const added = toBytes - fromBytes;
-    if (toBytes > uncountedBytesMax && this.bytes + added > this.bytesMax) return false;
+    const isCounted = toBytes > uncountedBytesMax;
+    if (isCounted && this.#arrivingBytes + added > Math.max(this.#freeBytes, this.#waiting.bytesMax))
+      return false;
     this.#arrivingBytes += added;
     return true;
   }
@@ -121,6 +137,10 @@ export class InFlight {
     const message =
       "The node is overloaded: connections and requests in flight fill its memory. Try again in a moment, or send fewer requests at once.";
     return new HttpError("busy", message, ["Retry-After", "1", ...headers]);
+  }
+
+  get #freeBytes(): number {
+    return this.bytesMax - this.#heapBytes;
   }
 
   get #connectionBytes(): number {

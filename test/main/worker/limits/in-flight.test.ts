@@ -1,6 +1,6 @@
 /** The budget of work in flight: its rules, and real nodes that refuse instead of running out of memory. */
 import { connect } from "node:net";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { mebibyte } from "../../../../main/worker/limits/heap.ts";
 import { InFlight } from "../../../../main/worker/limits/in-flight.ts";
 import { eventually, patient, TestCluster } from "../cluster.ts";
@@ -31,6 +31,38 @@ it("large bodies are refused first, and requests without a value last", () => {
   const budget = new InFlight(128 * mebibyte);
   for (const [bytes, length] of [[100_000], [60_000], [2_000, 0]])
     expect(fill(budget, bytes!, length)).toBeGreaterThan(100);
+});
+
+it("small bodies wait for room in their order, for a limited time and up to a quarter of the heap", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const budget = new InFlight(128 * mebibyte);
+  expect(budget.lacksRoom(60_000)).toBe(false);
+  fill(budget, 60_000);
+  expect([100, 60_000, 100_000].map((length) => budget.lacksRoom(length))).toEqual([false, true, false]);
+
+  const released: number[] = [];
+  let waiting = 0;
+  const wait = (number: number) => budget.wait(60_000)?.then(() => released.push(number));
+  while (wait(waiting) !== undefined) waiting += 1;
+  expect(waiting).toBe(Math.floor((32 * mebibyte) / 60_000));
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(released).toEqual([]);
+
+  budget.close(10 * 60_000);
+  expect(budget.lacksRoom(60_000), "nobody overtakes").toBe(true);
+  await vi.advanceTimersToNextTimerAsync();
+  expect(released).toEqual([0, 1, 2]);
+
+  fill(budget, 60_000);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(released).toHaveLength(waiting);
+});
+
+it("a body does not wait when no response can make room for it", () => {
+  const budget = new InFlight(128 * mebibyte);
+  budget.holdings = { ...budget.holdings, replicatingBytes: 100 * mebibyte };
+  expect(budget.lacksRoom(60_000)).toBe(false);
 });
 
 it("connections are closed only when they endanger the heap", () => {

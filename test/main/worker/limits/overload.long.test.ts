@@ -50,12 +50,41 @@ async function overwrite(nodes: readonly TestNode[], { value, clients, query, he
   for (let client = 0; client < clients; client++) start(client);
   await sleep(15_000);
   isOver = true;
-  for (const socket of sockets) socket.destroy();
+  // After an orderly close, the kernel would go on delivering the requests that a slow node has not accepted yet.
+  for (const socket of sockets) {
+    if (socket.connecting || socket.writableEnded) socket.destroy();
+    else if (!socket.destroyed) socket.resetAndDestroy();
+  }
   return statuses;
 }
 
 const strong = "?consistency=strong";
 const text = (length: number): string => "v".repeat(length);
+
+async function startThree(query: string, slowMs: number) {
+  const cluster = new TestCluster();
+  onTestFinished(() => cluster.end());
+  // With the default timeout, slow disks depose each leader before it has committed its backlog.
+  const flags = [patient, '--replication={"raft":{"electionTimeout":"4s"}}'];
+  const first = await cluster.start("a", withHeap(128, flags));
+  const slow = slowMs > 0 ? [`--disk-fault={"kind":"slow","ms":${slowMs}}`] : [];
+  const settings = withHeap(128, [...flags, `--seed-node=${first.address}`, ...slow]);
+  const nodes = [first, await cluster.start("b", settings), await cluster.start("c", settings)];
+  await cluster.allAlive(nodes);
+  const isWritten = async () => (await first.put("k0", "v", undefined, query)).status === 200;
+  await eventually("a first write", isWritten);
+  if (query === strong) {
+    const transfer = () => first.request("POST", "/api/v1/raft/transfer", { to: "a" });
+    await eventually("a to lead", async () => (await transfer()).status === 200);
+  }
+  return { nodes, isWritten };
+}
+
+it("750 clients with strong writes of 60 kB are slowed down, and not refused", async () => {
+  const { nodes } = await startThree(strong, 0);
+  const load = { value: text(60_000), clients: 750, query: strong, headers: "", timeoutMs: 30_000 };
+  expect([...(await overwrite(nodes.slice(0, 1), load))]).toEqual(["200"]);
+});
 
 it.each([
   { what: "eventual writes of 60 kB", value: text(60_000) },
@@ -85,22 +114,7 @@ it.each([
   },
 ])("all nodes survive $what", async ({ targets = 1, slowMs = 0, ...given }) => {
   const load = { clients: 2_000, query: "", headers: "", timeoutMs: 30_000, ...given };
-  const cluster = new TestCluster();
-  onTestFinished(() => cluster.end());
-  // With the default timeout, slow disks depose each leader before it has committed its backlog.
-  const flags = [patient, '--replication={"raft":{"electionTimeout":"4s"}}'];
-  const first = await cluster.start("a", withHeap(128, flags));
-  const slow = slowMs > 0 ? [`--disk-fault={"kind":"slow","ms":${slowMs}}`] : [];
-  const settings = withHeap(128, [...flags, `--seed-node=${first.address}`, ...slow]);
-  const nodes = [first, await cluster.start("b", settings), await cluster.start("c", settings)];
-  await cluster.allAlive(nodes);
-  const isWritten = async () => (await first.put("k0", "v", undefined, load.query)).status === 200;
-  await eventually("a first write", isWritten);
-  if (load.query === strong) {
-    const transfer = () => first.request("POST", "/api/v1/raft/transfer", { to: "a" });
-    await eventually("a to lead", async () => (await transfer()).status === 200);
-  }
-
+  const { nodes, isWritten } = await startThree(load.query, slowMs);
   expect(await overwrite(nodes.slice(0, targets), load)).not.toContain("507");
   for (const { stderr } of nodes) expect(stderr).not.toMatch(/heap out of memory|Delete data/);
   for (const node of nodes)

@@ -39,6 +39,8 @@ export class Connection implements Responder {
   #arrival: NodeJS.Timeout | undefined;
   /** True from a request until its answer was taken by the socket. */
   #isBusy = false;
+  /** True when the next request has waited for room already. */
+  #hasWaited = false;
   #head = "";
 
   constructor(socket: Socket, owner: ConnectionOwner) {
@@ -96,6 +98,14 @@ export class Connection implements Responder {
     clearTimeout(this.#arrival);
     this.#arrival = undefined;
     this.#isBusy = true;
+    const mayWait =
+      !this.#hasWaited && inFlight.lacksRoom(end - bodyAt) && this.#owner.admits(this.#socket, request);
+    const room = mayWait ? inFlight.wait(end - bodyAt) : undefined;
+    this.#hasWaited = room !== undefined;
+    if (room !== undefined) {
+      this.#putBack(bytes);
+      return void room.then(this.#goOn);
+    }
     if (!this.#owner.take(this.#socket, request, bytes.subarray(bodyAt, end), this)) this.#handOver(bytes);
     else if (end < bytes.length) this.#putBack(bytes.subarray(end));
   };
