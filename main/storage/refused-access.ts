@@ -27,6 +27,7 @@ export function refusedAccess(failed: string, path: string, error: unknown): str
     case "broken":
       return `${failed}: the disk reports an error. Check the disk, or choose another --data-dir. ${reason}`;
     case "forbidden":
+      return `${failed}; check its path and permissions. Make it writable for this user, or choose another --data-dir. ${reason}`;
     case "unknown":
       return `${failed}; check its path and permissions. ${reason}`;
   }

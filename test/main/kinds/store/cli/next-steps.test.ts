@@ -1,11 +1,13 @@
 /** The operator always has a next step: each test takes the command or flag out of a message, and runs it in that state. */
-import { globSync, readFileSync, writeFileSync } from "node:fs";
+import { execSync, spawnSync } from "node:child_process";
+import { chmodSync, globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { inProcess } from "../../../../command/in-process.ts";
 import { wordsOf } from "../../../../docs/guides/guide.ts";
 import { sharedSetup } from "../../../../shared-setup.ts";
-import { eventually, TestCluster, type TestNode } from "../../../worker/cluster.ts";
+import { skipped } from "../../../../skipped.ts";
+import { eventually, freePort, TestCluster, type TestNode } from "../../../worker/cluster.ts";
 
 let cluster: TestCluster;
 let one: TestNode, two: TestNode, three: TestNode;
@@ -181,4 +183,92 @@ it("status is not healthy while two sets of Raft groups meet, and names the reco
   await recoverAt(one, path!);
   await healthy(one, two);
   expect((await two.get("k", strong)).body).toMatchObject({ value: "node-1" });
+});
+
+describe("a node that cannot start", () => {
+  const alone = ["--n=1", "--r=1", "--w=1"];
+  const begin = (): void => {
+    cluster = new TestCluster();
+    onTestFinished(() => cluster.end());
+  };
+
+  it("on a locked directory starts on another one, and on this one when its holder has stopped", async () => {
+    begin();
+    one = await cluster.start("node-1", { flags: alone });
+    await one.put("eventual", "kept");
+    const port = await freePort();
+    const second = (...flags: string[]) => cluster.spawn("node-1", port, { flags: [...alone, ...flags] });
+    const refused = second();
+    await refused.exit;
+    const [flag] = taken(refused.lastWords, /stop that node first, or choose another (--[\w-]+)/);
+    await (await second(`${flag}=${join(cluster.root, "other")}`).ready()).signal("SIGKILL");
+    await one.signal("SIGTERM");
+    await expectKeptAt(await second().ready());
+  });
+
+  // In a user namespace of its own, root has only the rights of an owner.
+  const wrapper = process.getuid?.() === 0 ? ["unshare", "--user"] : [];
+  const isOpenToAll =
+    process.platform === "win32" ||
+    (wrapper.length > 0 && spawnSync("unshare", ["--user", "true"]).status !== 0);
+
+  it.skipIf(skipped(isOpenToAll, "a file's mode keeps nobody out here"))(
+    "without a permission starts when the named file is writable",
+    async () => {
+      begin();
+      const settings = { flags: alone, wrapper };
+      one = await cluster.start("node-1", settings);
+      await one.put("eventual", "kept");
+      await one.signal("SIGKILL");
+      chmodSync(join(one.dataDir, "node.db"), 0o444);
+      const refused = cluster.spawn(one.id, one.port, settings);
+      await refused.exit;
+      const [path] = taken(refused.lastWords, /^(\S+) cannot be written.* Make it writable/);
+      chmodSync(path!, 0o644);
+      await expectKeptAt(await cluster.restart(refused, settings));
+    },
+  );
+
+  const lacksOpenssl = spawnSync("openssl", ["version"]).status !== 0;
+
+  it.skipIf(skipped(lacksOpenssl, "openssl is not installed"))(
+    "with an empty secret file starts when it is filled, and a peer joins with the same file",
+    async () => {
+      begin();
+      const file = join(cluster.root, "secret");
+      writeFileSync(file, "");
+      const settings = { flags: [...alone, `--secret-file=${file}`] };
+      const refused = cluster.spawn("node-1", await freePort(), settings);
+      writeFileSync(file, execSync(taken(await refusalOf(refused), /fill it with: (.+)/)[0]!));
+      one = await cluster.restart(refused, settings);
+
+      const flags = [...alone, `--seed-node=${one.address}`, "--existing-cluster"];
+      const stranger = await cluster.start("node-2", { flags });
+      const [flag] = await matchIn(() => stranger.said, /start both nodes with the same (--[\w-]+)/);
+      await healthy(one, await (await again(stranger, [...flags, `${flag}=${file}`])).ready());
+    },
+  );
+});
+
+it("a leave that fails on withheld keys succeeds after the steps that the refusals name", async () => {
+  await startThree(() => []);
+  onTestFinished(() => cluster.end());
+  const [backup, restored] = [join(cluster.root, "backup"), join(cluster.root, "restored")];
+  await Promise.all([one, two, three].map((node) => node.signal("SIGKILL")));
+  expect(inProcess(["snapshot", three.dataDir, "--out", backup]).status).toBe(0);
+  expect(inProcess(["restore", backup, restored]).status).toBe(0);
+  three = await (await again(three, [], restored)).ready();
+  const decommission = (...more: string[]) =>
+    inProcess(["cluster", "decommission", `--url=${three.address}`, ...more]);
+
+  const [force] = taken(decommission().stderr, /or use (--\w+)/);
+  const failed = decommission(force!);
+  expect(failed.status).toBe(1);
+  const absent = taken(failed.stderr, /it withholds 1 key .* Start (\S+) and (\S+) first/);
+  expect(absent).toEqual([one.id, two.id]);
+  one = await cluster.restart(one, { flags: stay });
+  two = await (await again(two, [])).ready();
+  await healthy(one, two, three);
+  expect(decommission(force!).status).toBe(0);
+  await expectKeptAt(one);
 });
