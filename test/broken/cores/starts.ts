@@ -140,7 +140,7 @@ export const startCores: readonly BrokenCore[] = [
   },
   {
     name: "start-trusts-an-empty-owner",
-    rule: "an owner is no witness for a range that nobody has sent to it",
+    rule: "an owner is not a witness for a range that nobody has sent to it",
     edits: [
       {
         file: "shared/kinds/store/replication/rebalance/driver.ts",

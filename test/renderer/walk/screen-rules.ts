@@ -33,7 +33,7 @@ function findBadText(): string[] {
   }
   return [...blocks].flatMap(([block, words]) =>
     Object.entries(patterns).flatMap(([kind, pattern]) => {
-      // An icon or a field between two texts is no gap.
+      // An icon or a field between two texts is not a gap.
       if (kind === "an empty name" && block.querySelector("svg, input, select, button, kbd") !== null)
         return [];
       const at = words.search(pattern);

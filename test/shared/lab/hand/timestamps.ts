@@ -24,7 +24,7 @@ export async function writeWithPauses(
     if (waiting.length > 0 && draw.chance(0.5)) await lab.call("hand.deliver", { id: draw.one(waiting).id });
     await talk(draw.between(0, 2 * unitMs));
     await by.put(count === 1 ? 1 : draw.between(1, nodes), `v${count}`, { w: 1 });
-    // A node that is no replica forwards the write, which has no timestamp until then.
+    // A node that is not a replica forwards the write, which has no timestamp until then.
     if ((await by.waiting()).some((line) => line.startsWith("forward"))) await by.deliver("forward");
   }
   return (await titlesIn(lab)).length;

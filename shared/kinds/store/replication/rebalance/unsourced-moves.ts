@@ -2,7 +2,7 @@
  * Unsourced moves: joins, leaves and resyncs that ended although no former owner had sent the keys of some range.
  *
  * With R + W ≤ N, a move does not wait for owners that are down. The new owner then serves the range without its keys.
- * It cannot tell a deleted key from one that it never got, so it is no witness (./witnesses) against a former owner
+ * It cannot tell a deleted key from one that it never got, so it is not a witness (./witnesses) against a former owner
  * that returns with the last copy.
  *
  * The node that carries out the move notes this in the purge history (./purge-history), which is durable and travels

@@ -2,7 +2,7 @@
  * What a node that has lost data knows about its peers: which of them can tell a deleted key from a missing one.
  *
  * A witness is a peer that has its data, and has not gone back in time itself. It reports the cluster's purges
- * (./purge-history), and sends the keys that still exist during a resync. An owner is no witness for a range that nobody
+ * (./purge-history), and sends the keys that still exist during a resync. An owner is not a witness for a range that nobody
  * has sent to it (./unsourced-moves).
  *
  * Nodes of 0.8.0 and earlier purge without reporting it, and 0.9.0 reports nothing before its first purge. Their

@@ -24,7 +24,7 @@ const keyOf = (value: string) => value.split("=")[0]!;
 const valuesOf = (key: string, { versions }: KeyState) =>
   versions.map(({ value }) => `${key}=${value ?? tombstone}`);
 
-/** The keys and held rows that a start can read. Hints are no replicas, and expire. */
+/** The keys and held rows that a start can read. Hints are not replicas, and expire. */
 function intactValues({ tables, damaged }: DiskImage, isTruncated: boolean): string[] {
   const rows = [...tables.rows("kv", "keys")];
   const firstDamage = Math.min(
