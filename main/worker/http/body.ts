@@ -57,7 +57,9 @@ export async function readJson(
   const bytes = isPacked && sent.length > 0 ? unpack(sent, bytesMax) : sent;
   const refusal = uploads.reserve(request, bytes.length);
   if (refusal !== null) throw refusal;
-  if (inFlight.lacksRoom(bytes.length)) await inFlight.wait(bytes.length);
+  // Bodies that time out together would all be parsed before the first of them is refused.
+  if (inFlight.lacksRoom(bytes.length) && (await inFlight.wait(bytes.length)) === false)
+    throw inFlight.refuse();
   inFlight.parsing(request, bytes.length);
   return decodeJson(request, bytes, expected, limits);
 }

@@ -84,8 +84,8 @@ export class InFlight {
     return !this.#waiting.isEmpty || (this.#openBytes > 0 && parsedBytesMax(length) > this.#freeBytes);
   }
 
-  /** Returns undefined when too many bodies wait. In either case, `open` may still refuse the request. */
-  wait(length: number): Promise<void> | undefined {
+  /** Resolves with whether the body fits. Returns undefined when too many wait; then `open` decides at once. */
+  wait(length: number): Promise<boolean> | undefined {
     return this.#waiting.add(length);
   }
 

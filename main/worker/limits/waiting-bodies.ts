@@ -10,7 +10,7 @@ const waitMsMax = 10_000;
 interface Waiting {
   readonly length: number;
   readonly until: number;
-  readonly resolve: () => void;
+  readonly resolve: (fits: boolean) => void;
 }
 
 /** The most that a request takes once it is parsed: two bytes for each character, and the waste in their page. */
@@ -31,8 +31,8 @@ export class WaitingBodies {
     return this.#queue.length === 0;
   }
 
-  /** Resolves when the body fits, or has waited too long. Returns undefined when the queue is full. */
-  add(length: number): Promise<void> | undefined {
+  /** Resolves with true when the body fits, and with false after too long. Returns undefined when the queue is full. */
+  add(length: number): Promise<boolean> | undefined {
     if (this.#bytes + length > this.bytesMax) return undefined;
     if (this.isEmpty) setTimeout(this.#poll, pollMs);
     this.#bytes += length;
@@ -50,7 +50,7 @@ export class WaitingBodies {
       if (freeBytes < 0 && now < until) break;
       this.#bytes -= length;
       count += 1;
-      resolve();
+      resolve(freeBytes >= 0);
     }
     this.#queue.splice(0, count);
     if (!this.isEmpty) setTimeout(this.#poll, pollMs);

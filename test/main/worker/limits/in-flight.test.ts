@@ -42,8 +42,10 @@ it("small bodies wait for room in their order, for a limited time and up to a qu
   expect([100, 60_000, 100_000].map((length) => budget.lacksRoom(length))).toEqual([false, true, false]);
 
   const released: number[] = [];
+  const timedOut: number[] = [];
   let waiting = 0;
-  const wait = (number: number) => budget.wait(60_000)?.then(() => released.push(number));
+  const wait = (number: number) =>
+    budget.wait(60_000)?.then((fits) => (fits ? released : timedOut).push(number));
   while (wait(waiting) !== undefined) waiting += 1;
   expect(waiting).toBe(Math.floor((32 * mebibyte) / 60_000));
   await vi.advanceTimersByTimeAsync(1_000);
@@ -56,7 +58,7 @@ it("small bodies wait for room in their order, for a limited time and up to a qu
 
   fill(budget, 60_000);
   await vi.advanceTimersByTimeAsync(10_000);
-  expect(released).toHaveLength(waiting);
+  expect([released.length, timedOut.length]).toEqual([3, waiting - 3]);
 });
 
 it("a body does not wait when no response can make room for it", () => {

@@ -58,6 +58,9 @@ async function overwrite(nodes: readonly TestNode[], { value, clients, query, he
   return statuses;
 }
 
+/** A write whose message was dropped is kept for two request timeouts of 30 s, and a backlog may delay its start. */
+const drainMs = 120_000;
+
 const strong = "?consistency=strong";
 const text = (length: number): string => "v".repeat(length);
 
@@ -117,7 +120,12 @@ it.each([
   const { nodes, isWritten } = await startThree(load.query, slowMs);
   expect(await overwrite(nodes.slice(0, targets), load)).not.toContain("507");
   for (const { stderr } of nodes) expect(stderr).not.toMatch(/heap out of memory|Delete data/);
-  for (const node of nodes)
-    await eventually("the budget to be free", async () => (await metric(node, "in_flight_bytes")) === 0);
+  const ended = nodes.map(
+    async (node) => `${node.id} ended: ${JSON.stringify(await node.exit)} ${node.stderr}`,
+  );
+  for (const node of nodes) {
+    const isFree = async () => (await metric(node, "in_flight_bytes")) === 0;
+    expect(await Promise.race([eventually("the budget to be free", isFree, drainMs), ...ended])).toBe(true);
+  }
   await eventually("a write after the overload", isWritten);
 });
