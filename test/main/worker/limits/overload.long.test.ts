@@ -58,8 +58,11 @@ async function overwrite(nodes: readonly TestNode[], { value, clients, query, he
   return statuses;
 }
 
-/** A write whose message was dropped is kept for two request timeouts of 30 s, and a backlog may delay its start. */
-const drainMs = 120_000;
+/**
+ * The requests of clients that gave up still wait in the kernel, and a node accepts one connection in each turn of its
+ * event loop. A write whose message was dropped is then kept for two request timeouts of 30 s.
+ */
+const drainMs = 600_000;
 
 const strong = "?consistency=strong";
 const text = (length: number): string => "v".repeat(length);
