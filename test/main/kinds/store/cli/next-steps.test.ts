@@ -185,12 +185,13 @@ it("status is not healthy while two sets of Raft groups meet, and names the reco
   expect((await two.get("k", strong)).body).toMatchObject({ value: "node-1" });
 });
 
+function begin(): void {
+  cluster = new TestCluster();
+  onTestFinished(() => cluster.end());
+}
+
 describe("a node that cannot start", () => {
   const alone = ["--n=1", "--r=1", "--w=1"];
-  const begin = (): void => {
-    cluster = new TestCluster();
-    onTestFinished(() => cluster.end());
-  };
 
   it("on a locked directory starts on another one, and on this one when its holder has stopped", async () => {
     begin();
