@@ -7,7 +7,7 @@ import { useGuessedCones } from "../base/session/imported.ts";
 import { selectedId, useLab } from "../base/store.ts";
 import styles from "./timeline.module.css";
 
-/** Explains the lines of the lanes while an event is selected, and chooses which messages count as causes. */
+/** Says how certain the light cone of the selected event is, and chooses which messages count as causes. */
 export function ConeKey() {
   const causes = useLab((state) => state.causes);
   const setCauses = useLab((state) => state.setCauses);

@@ -27,6 +27,7 @@ type Optional =
   | "anchor"
   | "seenBy"
   | "followed"
+  | "storyOrder"
   | "annotations"
   | "unfolding";
 
@@ -157,6 +158,7 @@ function inputOf(props: Given): EngineInput {
     anchor: props.anchor ?? null,
     seenBy: props.seenBy ?? null,
     followed: props.followed ?? null,
+    storyOrder: props.storyOrder ?? null,
     annotations: props.annotations ?? noAnnotations,
   };
 }

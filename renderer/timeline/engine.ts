@@ -16,11 +16,12 @@ import { Camera } from "./navigation/camera.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { countedClock } from "./counted-clock.ts";
 import { hitAt, type Hit } from "./navigation/hit.ts";
-import { type Layout, layoutLanes, partitionIn } from "./lanes/layout.ts";
+import { type Layout, layoutLanes } from "./lanes/layout.ts";
 import { goneDuring } from "../../shared/trace/faults/sides.ts";
 import { laneName } from "../../shared/trace/imported/sketched.ts";
 import { tracesOf } from "../../shared/trace/imported/traces.ts";
 import { runDueWork } from "../base/next-frame.ts";
+import { laneOrder } from "./lanes/lane-order.ts";
 import { LaneStack } from "./lanes/lane-stack.ts";
 import { measureOf } from "./measure.ts";
 import { Minimap } from "./navigation/minimap.ts";
@@ -140,6 +141,10 @@ export class Engine {
       if (!isSameSession) this.camera.forget();
       this.#span = null;
     } else if (input.axis !== before.axis) {
+      this.camera.leaveAxis(before.axis);
+      this.#span = null;
+    } else if (input.axis !== 1 && !input.follow && !shallow(input.filter, before.filter)) {
+      // The other axes count the drawn events, so another level of detail moves all places.
       this.camera.leaveAxis(before.axis);
       this.#span = null;
     }
@@ -355,6 +360,7 @@ export class Engine {
       lanes: this.#lanes,
       isWhole: this.#input.filter.membership,
       followed: this.#input.followed,
+      isPerspective: viewpoint !== undefined,
       clocksFrom: this.#input.clocksFrom,
       countedOf: (event) => this.countedClock(event),
     };
@@ -484,20 +490,21 @@ export class Engine {
     const { annotations, follow, live, tokens } = this.#input;
     const { from, to } = this.camera.view;
     const [first, last] = [this.tracks.timeAt(from), Math.min(this.#end, this.tracks.timeAt(to))];
-    const cut = partitionIn(lasting, first, last);
     // A node that leaves in good order hands its keys over, so it may have events after its removal.
     const gone = goneDuring(lasting, first, last).filter((node) => {
       const track = this.tracks.of(node);
       return track === undefined || track.indexAt(from) === track.indexAt(to);
     });
-    const lanes = this.#lanes.filter((node) => !gone.includes(node));
+    const zones = zonesOf(this.#input.eventLog);
+    const present = this.#lanes.filter((node) => !gone.includes(node));
+    const lanes = laneOrder(present, zones, lasting, { from: first, to: last }, this.#input.storyOrder);
     // Under the lanes stands the explanation of the light cone, or the way back to the present.
     const hasFoot = (live && !follow) || (selectedEvent(this.#input)?.node ?? labLane) !== labLane;
-    const layout = this.stack.layOut(lanes, cut, annotations.lanes, {
+    const layout = this.stack.layOut(lanes, annotations.lanes, {
       width,
       height,
       nameOf: (node) => this.nameOf(node),
-      zones: zonesOf(this.#input.eventLog),
+      zones,
       em: tokens.size,
       foot: tokens.size * (hasFoot ? 2.4 : 0.4),
       hasNotes: annotations.notes.length > 0,

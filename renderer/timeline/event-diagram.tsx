@@ -12,7 +12,7 @@ import { ConeKey } from "./cone-key.tsx";
 import { Diagram } from "./diagram.tsx";
 import type { Edits } from "./navigation/gestures.ts";
 import { passes } from "./lanes/tracks.ts";
-import { useSeenClock } from "./shown.ts";
+import { useFinerKeys, useLeftStoryOfSession, useSeenClock } from "./shown.ts";
 import { Legend } from "./legend.tsx";
 import styles from "./timeline.module.css";
 import type { TimelineHandle, TimelineTarget } from "./types.ts";
@@ -86,6 +86,8 @@ export function EventDiagram(props: LevelProps) {
   const density = useDensity();
   const axis = useShownAxis();
   const followed = useEventTones();
+  useEffect(() => useFinerKeys.setState({ keys: followed?.several }), [followed?.several]);
+  const storyOrder = useLeftStoryOfSession();
   return (
     <>
       <Diagram
@@ -109,6 +111,7 @@ export function EventDiagram(props: LevelProps) {
         annotations={annotations}
         filter={filter}
         followed={followed}
+        storyOrder={storyOrder}
         selection={selection}
         onSelect={state.select}
         cursor={state.cursor}
@@ -121,7 +124,7 @@ export function EventDiagram(props: LevelProps) {
           in the strip above.
         </p>
       )}
-      <Legend followed={followed?.key} />
+      <Legend keys={followed?.keys ?? []} />
       {!isPerspective && selection?.kind === "event" && eventLog.event(selection.id)?.node !== labLane && (
         <ConeKey />
       )}

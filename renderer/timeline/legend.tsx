@@ -20,13 +20,13 @@ const meanings: Readonly<Record<EventOperation, string>> = {
 const useSeesInside = (): boolean => useLab(({ eventLog }) => readerOf(eventLog).seesInside);
 
 /** The meanings of the signs. */
-export function Signs() {
+export function Signs({ isPlain = false }: { readonly isPlain?: boolean }) {
   const [operations, seesInside] = [useOperations(), useSeesInside()];
   return (
     <ul className={styles["legend"]} aria-label="Symbols">
       {operations.map((op) => (
         <li key={op}>
-          <Sign op={op} size="1em" /> {meanings[op]}
+          <Sign op={op} size="1em" plain={isPlain} /> {meanings[op]}
         </li>
       ))}
       {!seesInside && (
@@ -47,8 +47,8 @@ function OfCluster() {
       <dd>a message for node-4 was lost</dd>
       {hasGaps && <dt>grey hatching</dt>}
       {hasGaps && <dd>a gap: the recording lacks what the node did; dotted messages may have arrived</dd>}
-      {hasRaft && <dt>ribbon</dt>}
-      {hasRaft && <dd>along a lane: the node leads Raft (filled), or asks for votes (dashed)</dd>}
+      {hasRaft && <dt>strip</dt>}
+      {hasRaft && <dd>under a lane: the node leads Raft (solid), or asks for votes (dashed)</dd>}
       {hasBeliefs && <dt>thin lines</dt>}
       {hasBeliefs && (
         <dd>
@@ -83,19 +83,20 @@ const ofBytes = (
 );
 
 /** Explains everything that is drawn on the timeline. A word in the corner opens it. */
-export function Legend({ followed }: { readonly followed: string | undefined }) {
+export function Legend({ keys }: { readonly keys: readonly string[] }) {
   const [isImport, seesInside] = [useLab(isImported), useSeesInside()];
   return (
     <details className={styles["key"]}>
       <summary>Legend</summary>
       <div>
-        {!isImport && <Signs />}
+        {!isImport && <Signs isPlain={keys.length > 0} />}
         <dl>
-          {followed !== undefined && (
+          {keys.length > 0 && (
             <>
               <dt>colour</dt>
               <dd>
-                a value of {followed}, as in the story; other steps of requests are grey, except in histograms
+                a value of {keys.length > 1 ? "one of the story’s keys" : keys[0]}, as in the story; all other
+                events are grey, except in histograms
               </dd>
             </>
           )}

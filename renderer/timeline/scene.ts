@@ -67,7 +67,7 @@ export interface Scene {
 /**
  * The light cone of the selected event in one lane, in px. Its past ends at `past`, and its future begins at `future`.
  */
-export interface ConeBounds {
+interface ConeBounds {
   readonly past: number | null;
   readonly future: number | null;
   readonly lastPast: RecordedEvent | null;
@@ -141,7 +141,29 @@ export function sceneOf(input: SceneInput): Scene {
   else if (matches.size <= markedMax) gatherMarked(context);
   gatherSelected(context);
   const hasLabels = marks.length <= labelsMax / Math.min(2, thinning);
-  return { marks, columns, columnPx: columnWidth, hasLabels, arrows, flags: flagsOf(input), isDense, cone };
+  const flags = flagsOf(input);
+  const drawnCone = cone && besideFanned(cone, fanned, layout.gutter);
+  return { marks, columns, columnPx: columnWidth, hasLabels, arrows, flags, isDense, cone: drawnCone };
+}
+
+/** The cone ends at the sign of an event, also where that stands beside its true place. */
+function besideFanned(
+  cone: NonNullable<Scene["cone"]>,
+  fanned: ReadonlyMap<number, number>,
+  gutter: number,
+): Scene["cone"] {
+  const pxOfSign = (event: RecordedEvent | null, usual: number | null) =>
+    event !== null && fanned.has(event.id) ? gutter + fanned.get(event.id)! : usual;
+  return new Map(
+    [...cone].map(([node, bounds]) => [
+      node,
+      {
+        ...bounds,
+        past: pxOfSign(bounds.lastPast, bounds.past),
+        future: pxOfSign(bounds.firstFuture, bounds.future),
+      },
+    ]),
+  );
 }
 
 function markOf(input: SceneInput, row: Row, track: Track, cluster: Cluster, cone: Scene["cone"]): Dot {

@@ -13,6 +13,7 @@ import { labStore, useLab } from "../base/store.ts";
 import { chooseKey, drawKeys, keepKey, useSubject } from "../base/subject.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Popover } from "../base/ui/popover.tsx";
+import { useFinerKeys } from "./shown.ts";
 import { drawnTimes, useShownStory } from "./story/shown-story.ts";
 import styles from "./subject-title.module.css";
 
@@ -148,7 +149,8 @@ function SeveralKeys({ keys, subject }: { readonly keys: readonly StoryKey[]; re
 /** Nothing before the first request or choice. */
 export function KeyChoice() {
   const subject = useSubject();
-  const keys = useShownStory(({ story }) => story?.keys);
+  const finer = useFinerKeys((shown) => shown.keys);
+  const keys = useShownStory(({ story }) => (story === null ? finer : story.keys));
   const isChosen = useLab((state) => state.subject !== null);
   const [isOpen, setOpen] = useState(false);
   if (subject.key === null && !isChosen) return null;

@@ -1,6 +1,5 @@
 /** The timeline at the chosen level of detail. The window's keys move it. */
-import { useEffect, useRef, useState } from "react";
-import type { TimeMs } from "../../shared/ids.ts";
+import { useEffect, useState } from "react";
 import { perspectiveCommand } from "../actions/perspective.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { registerCommands } from "../base/commands.ts";
@@ -22,6 +21,7 @@ import styles from "./timeline.module.css";
 import { traceCommands } from "./trace-steps.tsx";
 import type { TimelineTarget } from "./types.ts";
 import { useMatches } from "./use-matches.ts";
+import { useSamePlace } from "./use-same-place.ts";
 
 const edits: Edits = {
   moveLane,
@@ -38,40 +38,6 @@ function waitsForOf({ connected, loading }: LabStore): string | null {
   if (connected === "connecting") return "Connecting to the lab…";
   if (connected !== "open") return "Not connected to the lab";
   return loading === null ? null : "Loading the recording…";
-}
-
-/** Another level of detail shows the selection or the chosen span, or else the time that the level before it showed. */
-function useSamePlace(): void {
-  /** The end of the story, if it followed the present when it was left. */
-  const leftAt = useRef<TimeMs | undefined>(undefined);
-  useEffect(
-    () =>
-      labStore.subscribe((now, before) => {
-        if ((now.detail === "story") === (before.detail === "story")) return;
-        const [span, hadFocus] = [
-          handle.current?.shownSpan(),
-          document.activeElement?.closest("[data-timeline]") != null,
-        ];
-        const end = leftAt.current;
-        leftAt.current = before.detail === "story" && before.following ? span?.to : undefined;
-        // A finer level stops following in order to show the story's time. The way back undoes that.
-        const resumes = end !== undefined && span != null && span.from <= end && end <= span.to;
-        requestAnimationFrame(() => {
-          const { selection, marked, subject, following, lab, cursor, follow } = labStore.getState();
-          // The present of the story is its latest requests, and so is that of a finer level under load.
-          const keepsPresent =
-            following && now.mode.kind === "live" && (now.detail === "story" || lab?.load.running);
-          if (selection?.kind === "event") handle.current?.showSelected(selection.id);
-          else if (subject?.span) handle.current?.showSpan(subject.span.from, subject.span.to);
-          else if (marked.size > 0) handle.current?.showAll(marked);
-          else if (resumes && cursor === null && now.mode.kind === "live") follow(true);
-          else if (span != null && span.from < span.to && !keepsPresent)
-            handle.current?.showSpan(span.from, span.to);
-          if (hadFocus) handle.current?.focus();
-        });
-      }),
-    [],
-  );
 }
 
 /** The finer levels draw all traces, and go to the time of the followed one. */

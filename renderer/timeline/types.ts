@@ -2,6 +2,7 @@ import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { Annotations } from "../../shared/contract/annotations.ts";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import type { EventTones } from "../../shared/pictures/story/event-tones.ts";
+import type { View as StoryView } from "../../shared/pictures/story/picture/view.ts";
 import type { ValueTone } from "../../shared/pictures/story/tones.ts";
 import type { Causality } from "../../shared/trace/order/causality.ts";
 import type { Density } from "../../shared/trace/state/density.ts";
@@ -9,6 +10,7 @@ import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { Scale } from "../../shared/trace/waits.ts";
 import type { Selection } from "../base/store.ts";
+import type { StoryOrder } from "./lanes/lane-order.ts";
 import type { TimelineTokens } from "./paint/tokens.ts";
 import type { Scene } from "./story/scene.ts";
 
@@ -74,6 +76,8 @@ export interface TimelineHandle {
   chosenSpan(): { readonly from: TimeMs; readonly to: TimeMs } | null;
   /** Only the story has one, as soon as it has a size. */
   scene?(): Scene | null;
+  /** Only the story: returns to a view that it had. */
+  showView?(view: StoryView): void;
   /** Only the finer levels of detail are painted on a canvas. */
   readonly canvas?: TimelineCanvas;
 }
@@ -115,8 +119,10 @@ export interface EngineInput {
   /** How waits are drawn on the axis of time. */
   readonly scale: Scale;
   readonly filter: TimelineFilter;
-  /** The key that the views follow, with the colours of its values. */
+  /** The keys that the story draws, with the colours and bands of their values. */
   readonly followed: EventTones | null;
+  /** Null when the story of this session has not been shown. */
+  readonly storyOrder: StoryOrder | null;
   readonly selection: TimelineSelection | null;
   /** The node whose causal past at the cursor is drawn, in place of the cone of the selection. */
   readonly seenBy: NodeId | null;

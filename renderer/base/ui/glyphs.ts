@@ -62,26 +62,3 @@ export function traceGlyph(pen: Pen, op: EventOperation, x: number, y: number, r
 export function traceCross(pen: Pen, x: number, y: number, r: number): void {
   for (const line of cross([x, y], r)) tracePath(pen, line);
 }
-
-/** A skull: cranium and jaw in `ink`, the eyes in `eyes`. */
-export function paintSkull(
-  ctx: CanvasRenderingContext2D,
-  x: number,
-  y: number,
-  r: number,
-  ink: string,
-  eyes: string,
-): void {
-  ctx.fillStyle = ink;
-  ctx.beginPath();
-  ctx.arc(x, y - r * 0.18, r * 0.86, 0, Math.PI * 2);
-  ctx.rect(x - r * 0.48, y + r * 0.3, r * 0.96, r * 0.66);
-  ctx.fill();
-  ctx.fillStyle = eyes;
-  ctx.beginPath();
-  ctx.arc(x - r * 0.34, y - r * 0.08, r * 0.23, 0, Math.PI * 2);
-  ctx.arc(x + r * 0.34, y - r * 0.08, r * 0.23, 0, Math.PI * 2);
-  ctx.rect(x - r * 0.24, y + r * 0.62, r * 0.12, r * 0.34);
-  ctx.rect(x + r * 0.12, y + r * 0.62, r * 0.12, r * 0.34);
-  ctx.fill();
-}

@@ -2,8 +2,7 @@
 import type { Lanes } from "../../../shared/contract/annotations.ts";
 import type { NodeId } from "../../../shared/ids.ts";
 import { arranged } from "./lanes.ts";
-import { type Layout, layoutLanes, type PartitionBand, shifted, type Size } from "./layout.ts";
-import { byZones, orderLanes } from "../../../shared/trace/faults/sides.ts";
+import { type Layout, layoutLanes, shifted, type Size } from "./layout.ts";
 
 export class LaneStack {
   readonly #still = window.matchMedia("(prefers-reduced-motion: reduce)");
@@ -17,13 +16,8 @@ export class LaneStack {
   wanted: string | null = null;
   isMoving = false;
 
-  layOut(
-    nodes: readonly NodeId[],
-    cut: PartitionBand | null,
-    lanes: Lanes,
-    size: Omit<Size, "scroll">,
-  ): Layout {
-    this.order = arranged(orderLanes(byZones(nodes, size.zones ?? new Map()), cut?.groups ?? null), lanes);
+  layOut(nodes: readonly NodeId[], lanes: Lanes, size: Omit<Size, "scroll">): Layout {
+    this.order = arranged(nodes, lanes);
     const shown = this.order.filter((node) => !lanes.hidden.includes(node));
     const lay = () => layoutLanes(shown, { ...size, scroll: this.scroll }, lanes);
     let layout = lay();

@@ -1,7 +1,6 @@
 /** Paints the frame around the lanes: the axis above, and the lab's flags below it. */
 import { traceGlyph } from "../../base/ui/glyphs.ts";
 import { clipTo, fillRect, setFont, setStroke, strokeLine } from "./canvas.ts";
-import { coneLabels } from "./paint-cone.ts";
 import { pxAt } from "../navigation/view.ts";
 import type { Picture } from "./picture.ts";
 
@@ -50,7 +49,6 @@ export function paintPoles({ ctx, layout, scene, tokens }: Picture): void {
 /** Paints a flag for each of the lab's actions, with its text if that does not overlap the next one. */
 export function paintFlags(picture: Picture): void {
   const { ctx, layout, scene, tokens, selection } = picture;
-  const taken = coneLabels(picture);
   const y = (layout.axisBottom + layout.flagsBottom) / 2;
   const r = tokens.size * 0.46;
   clipTo(ctx, [layout.gutter, layout.axisBottom, layout.width, layout.height]);
@@ -67,8 +65,7 @@ export function paintFlags(picture: Picture): void {
     const left = flag.x + r * 1.9;
     const text = flag.more === 0 ? flag.text : `${flag.text} +${flag.more}`;
     const right = left + ctx.measureText(text).width;
-    const isFree = taken.every((word) => word.right < left || word.left > right);
-    if (right < next - 4 && isFree) ctx.fillText(text, left, y);
+    if (right < next - 4) ctx.fillText(text, left, y);
   });
   ctx.restore();
 }

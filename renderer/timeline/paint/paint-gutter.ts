@@ -173,9 +173,9 @@ function paintStatus(
   ctx.font = `600 ${tokens.size * 0.8}px ${tokens.font}`;
   ctx.fillStyle =
     word === "paused"
-      ? tokens.suspect
+      ? tokens.warning
       : word === "not recorded" || isOrderly(word)
-        ? tokens.left
-        : tokens.dead;
+        ? tokens.text3
+        : tokens.danger;
   ctx.fillText(state.kind === "down" ? endLabel(eventLog, state) : word, tokens.size * 1.9, y);
 }

@@ -9,6 +9,7 @@ import { isPresent, isRestated } from "../../../shared/trace/state/present.ts";
 import { isRequest } from "../../../shared/trace/clients/requests.ts";
 import { detailOf, fieldOf } from "../../../shared/events/typed.ts";
 import { prepareHalo } from "./canvas.ts";
+import { isDimmed } from "./colours.ts";
 import type { FaultStrip } from "./paint-faults.ts";
 import type { TextBox } from "./paint-losses.ts";
 import { notchText, pxOfTime } from "./paint-lanes.ts";
@@ -109,6 +110,7 @@ interface Label {
   readonly parts: readonly ClockPart[];
   readonly width: number;
   readonly isMono: boolean;
+  readonly colour?: string | undefined;
 }
 
 /** Returns the room that the texts have taken. */
@@ -134,7 +136,10 @@ export function paintLabels(picture: Picture, strips: readonly FaultStrip[]): Te
       const isShown =
         (sparse && (row.group?.collapsed !== true || claimOf(mark) > 0)) || mark.standing === "self";
       const isAlone = isOneStep(mark) && mark.isChain !== true;
-      const named = isAlone || mark.isChain === true ? mark.track.events[mark.start] : notableIn(mark);
+      const first = mark.track.events[mark.start];
+      // As in the story, the step that answers a client says so.
+      const ofStep = (picture.followed === null ? undefined : notableIn(mark)) ?? first;
+      const named = mark.isChain === true ? first : isAlone ? ofStep : notableIn(mark);
       if (isShown && named !== undefined && !isExtraEnd(named))
         above.put(nameLabel(picture, mark, named), true);
       const clock = isAlone && isShown ? clockLabel(picture, mark) : null;
@@ -144,8 +149,8 @@ export function paintLabels(picture: Picture, strips: readonly FaultStrip[]): Te
     for (const { text: phrase, left, right, isLeader, isRivalled } of ribbonsIn(picture, row))
       if (right - left > picture.tokens.size * (isLeader ? 1 : 4))
         above.putNotch({ text: phrase, left: left + 8, tone: isRivalled ? "danger" : "consensus" }, row);
-    for (const { row: faulty, text: phrase, left } of strips)
-      if (faulty.index === row.index) below.putNotch({ text: phrase, left: left + 8, tone: "cut" }, row);
+    for (const { row: faulty, text: phrase, left, tone } of strips)
+      if (faulty.index === row.index) below.putNotch({ text: phrase, left: left + 8, tone }, row);
     const claiming = claims.filter(({ claim }) => claim > 0).length;
     marks.slice(0, claiming).forEach(label);
     for (const notch of notchesIn(picture, row)) above.putNotch(notch, row);
@@ -179,7 +184,7 @@ function claimOf(mark: Dot): number {
 interface Notch {
   readonly text: string;
   readonly left: number;
-  readonly tone: "ok" | "warning" | "consensus" | "cut" | "danger";
+  readonly tone: "text2" | "warning" | "consensus" | "cut" | "danger";
 }
 
 function notchesIn(picture: Picture, row: Row): readonly Notch[] {
@@ -192,7 +197,7 @@ function notchesIn(picture: Picture, row: Row): readonly Notch[] {
         ? notchText(band, readerOf(eventLog).kept(eventLog, row.node, band.from))
         : "restarted",
       left: pxOfTime(picture, row.node, band.from) + tokens.size * 0.77,
-      tone: band.clock === "restored" ? "ok" : "warning",
+      tone: band.clock === "restored" ? "text2" : "danger",
     }));
 }
 
@@ -275,12 +280,18 @@ function nameLabel(picture: Picture, mark: Dot, event: RecordedEvent): Label {
       ? event.name
       : id !== undefined && !isWritten(event)
         ? shortened(id)
-        : shortName(event, picture.eventLog, picture.followed?.key);
+        : shortName(
+            event,
+            picture.eventLog,
+            picture.followed?.keys.length === 1 ? picture.followed.keys[0] : null,
+          );
   const failure = failureOf(event);
   const name = failure === null ? said : `${said}, ${shortened(describeFailure(failure), writtenMax)}`;
+  const tone = isOfClient(event) ? picture.followed?.marks.get(event.id) : undefined;
   ctx.font = `550 ${smallOf(picture)}px ${tokens.font}`;
   return {
     mark,
+    colour: tone && tokens.values[tone],
     parts: [{ text: name, isChanged: false }],
     width: ctx.measureText(name).width,
     isMono: false,
@@ -336,11 +347,11 @@ function stampBefore(events: readonly RecordedEvent[], index: number): VectorClo
 }
 
 /** Every character of the mono font is 0.6 em wide, bold or not. */
-function paintParts(picture: Picture, { isMono, mark, parts }: Label, left: number, y: number): void {
+function paintParts(picture: Picture, { colour, isMono, mark, parts }: Label, left: number, y: number): void {
   const { ctx, tokens } = picture;
   const size = smallOf(picture);
   prepareHalo(picture);
-  ctx.globalAlpha = mark.standing === "concurrent" && !mark.isMatch ? 0.5 : 1;
+  ctx.globalAlpha = isDimmed(picture, mark) && !mark.isMatch ? 0.5 : 1;
   const each = (paint: (part: ClockPart, x: number) => void) => {
     let x = left;
     for (const part of parts) {
@@ -355,7 +366,7 @@ function paintParts(picture: Picture, { isMono, mark, parts }: Label, left: numb
   // because they would cover neighbouring characters.
   each((part, x) => ctx.strokeText(part.text, x, y));
   each((part, x) => {
-    ctx.fillStyle = part.isChanged ? tokens.text : tokens.text2;
+    ctx.fillStyle = colour ?? (part.isChanged ? tokens.text : tokens.text2);
     ctx.fillText(part.text, x, y);
   });
   ctx.globalAlpha = 1;

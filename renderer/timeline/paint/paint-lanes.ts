@@ -1,14 +1,11 @@
-/**
- * Paints the layers under the events: partitions, the light cone, beliefs, and the lanes with the states of their
- * nodes.
- */
+/** Paints the layers under the events: partitions, beliefs, and the lanes with the states of their nodes. */
 import { type Gap, gapLabels } from "../../../shared/trace/gaps.ts";
 import { isOrderly } from "../../../shared/trace/faults/processes.ts";
 import { endLabel } from "../../../shared/pictures/story/down-faults.ts";
 import type { NodeId } from "../../../shared/ids.ts";
 import type { Band } from "../../../shared/trace/faults/bands.ts";
 import type { MemberStatus } from "../../../shared/events/names.ts";
-import { paintSkull } from "../../base/ui/glyphs.ts";
+import { traceCross } from "../../base/ui/glyphs.ts";
 import type { PartitionBand, Row } from "../lanes/layout.ts";
 import { areApart, sideOf } from "../../../shared/trace/faults/sides.ts";
 import { fillRect, hatch, type Pen, prepareHalo, setFont, setStroke, strokeLine } from "./canvas.ts";
@@ -19,8 +16,10 @@ type DownBand = Extract<Band, { kind: "down" }>;
 type RestartBand = Extract<Band, { kind: "restart" }>;
 type Span = readonly [left: number, right: number];
 
+export type Axis = Pick<Picture, "layout" | "view" | "tracks" | "now">;
+
 /** Position in px of a moment in a lane. Null means now. */
-export function pxOfTime({ layout, view, tracks, now }: Picture, node: NodeId, at: number | null): number {
+export function pxOfTime({ layout, view, tracks, now }: Axis, node: NodeId, at: number | null): number {
   return pxAt({ layout, view }, tracks.xOfTime(node, at ?? now));
 }
 
@@ -33,7 +32,7 @@ function stretch(picture: Picture, band: Band, node: NodeId): Span | null {
 }
 
 /** Position in px where a lane ends now. On axes 2 and 3 that is after its last event. */
-export function endOfLane(picture: Picture, node: NodeId): number {
+export function endOfLane(picture: Axis, node: NodeId): number {
   return pxOfTime(picture, node, null);
 }
 
@@ -43,6 +42,7 @@ export function paintBands(picture: Picture): void {
 
 function paintPartition(picture: Picture, band: PartitionBand): void {
   const { ctx, layout, tokens } = picture;
+  const borders: [left: number, right: number, y: number][] = [];
   let previous: { row: Row; span: Span } | null = null;
   for (const row of layout.rows) {
     if (previous?.row.index === row.index) continue;
@@ -51,16 +51,17 @@ function paintPartition(picture: Picture, band: PartitionBand): void {
     if (side === -1 && band.groups.length > 0) continue;
     if (span !== null) {
       const [[from, to], height] = [span, row.bottom - row.top];
-      fillRect(ctx, tokens.cut, [from, row.top, to - from, height], side % 2 === 0 ? 0.1 : 0.045);
-      for (const edge of band.to === null ? [from] : [from, to - tokens.stroke])
-        fillRect(ctx, tokens.cut, [edge, row.top, tokens.stroke, height], 0.55);
+      fillRect(ctx, tokens.cutSoft, [from, row.top, to - from, height + 0.5]);
+      // Without this line, a partition and the one that takes its place would look like one.
+      fillRect(ctx, tokens.cut, [from, row.top, 1, height], 0.4);
       if (previous !== null && areApart(band.groups, previous.row.node, row.node)) {
         const left = Math.min(span[0], previous.span[0]);
-        paintCut(picture, left, Math.max(span[1], previous.span[1]), row.top);
+        borders.push([left, Math.max(span[1], previous.span[1]), row.top]);
       }
       previous = { row, span };
     }
   }
+  for (const border of borders) paintCut(picture, ...border);
 }
 
 /** Paints the partition itself: a torn line between the sides. */
@@ -164,8 +165,8 @@ export function paintLanes(picture: Picture): void {
     const end = first === undefined ? layout.width : shown;
     // Lines that stand close together would outweigh the events on them.
     const isClose = layout.lane < tokens.size * 2;
-    [ctx.lineWidth, ctx.globalAlpha] = isClose ? [1, 0.55] : [tokens.stroke, 1];
-    ctx.strokeStyle = tokens.text3;
+    [ctx.lineWidth, ctx.globalAlpha] = isClose ? [1, 0.8] : [tokens.stroke, 1];
+    ctx.strokeStyle = tokens.faint;
     strokeLane(picture, row, begin, end);
     ctx.globalAlpha = 1;
   }
@@ -179,7 +180,7 @@ export function paintStates(picture: Picture): void {
 }
 
 /** Draws a stretch of a lane with the current pen. It is interrupted wherever its node was down or paused. */
-export function strokeLane(picture: Picture, row: Row, begin: number, end: number): void {
+function strokeLane(picture: Picture, row: Row, begin: number, end: number): void {
   const { ctx, layout } = picture;
   const holes = picture.bands
     .filter((band) => (band.kind === "down" || band.kind === "paused") && band.node === row.node)
@@ -210,15 +211,13 @@ function paintState(picture: Picture, row: Row, band: Band): void {
 
 function paintPause(picture: Picture, row: Row, [left, right]: Span): void {
   const { ctx, layout, radius, tokens } = picture;
-  const half = radius * 0.95;
-  const step = half * 1.1;
-  const rect = [left, row.y - half, right - left, half * 2] as const;
-  setStroke(ctx, tokens.suspect, tokens.stroke * 0.8);
-  hatch(ctx, rect, Math.floor(left / step) * step - half * 2, step);
-  ctx.lineWidth = tokens.stroke;
-  ctx.strokeRect(...rect);
-  if (row.bottom - row.top >= tokens.size)
-    caption(picture, row, "paused", [Math.max(left, layout.gutter) + half, right], tokens.suspect);
+  const half = radius * 1.55;
+  setStroke(ctx, tokens.warning, tokens.stroke);
+  ctx.setLineDash([tokens.size * 0.35, tokens.size * 0.25]);
+  ctx.strokeRect(left, row.y - half, right - left, half * 2);
+  ctx.setLineDash([]);
+  const start = freeFrom(picture, row, Math.max(left, layout.gutter)) + half;
+  if (row.bottom - row.top >= tokens.size) caption(picture, row, "paused", [start, right], tokens.warning);
 }
 
 /** The first place from `x` on that no mark of the lane covers. */
@@ -231,23 +230,27 @@ function freeFrom({ radius, scene }: Picture, row: Row, x: number): number {
   return free;
 }
 
+/** As in the story: a cross, and faint dots across the gap in the lane. */
 function paintDown(picture: Picture, row: Row, band: DownBand, [left, right]: Span): void {
-  const { ctx, tokens } = picture;
-  const isViolent = !isOrderly(band.how);
-  const r = picture.radius * 1.41;
-  const alpha = (isViolent ? 0.08 : 0.04) * (picture.layout.lane < tokens.size ? 5 : 1);
-  // A node that was removed is not missed.
-  if (band.how !== "removed")
-    fillRect(ctx, tokens.dead, [left, row.top, right - left, row.bottom - row.top], alpha);
-  setStroke(ctx, isViolent ? tokens.dead : tokens.left, tokens.stroke);
-  strokeLine(ctx, left, row.y - r, left, row.y + r);
-  const start = freeFrom(picture, row, Math.max(left, picture.layout.gutter));
-  if (right - start < r * 2.6 || picture.layout.lane < tokens.size || row.group?.collapsed === true) return;
-  if (isViolent) paintSkull(ctx, start + r * 1.45, row.y, r, tokens.dead, tokens.surface);
-  const x = isViolent ? start + r * 2.8 : start + r * 0.6;
+  const { ctx, layout, radius, tokens } = picture;
+  const colour = isOrderly(band.how) ? tokens.text3 : tokens.danger;
+  // In lanes that are too thin for a cross, only a tint can be seen.
+  if (layout.lane < tokens.size && band.how !== "removed")
+    fillRect(ctx, colour, [left, row.top, right - left, row.bottom - row.top], 0.3);
+  if (band.how !== "removed") {
+    setStroke(ctx, tokens.faint, tokens.stroke);
+    ctx.setLineDash([tokens.stroke, tokens.size * 0.5]);
+    strokeLine(ctx, left, row.y, right, row.y);
+    ctx.setLineDash([]);
+  }
+  setStroke(ctx, colour, tokens.stroke * 1.6);
+  ctx.beginPath();
+  traceCross(ctx, left, row.y, radius);
+  ctx.stroke();
+  if (layout.lane < tokens.size || row.group?.collapsed === true) return;
+  const start = freeFrom(picture, row, Math.max(left + radius, layout.gutter)) + radius;
   // The next event stands at the end.
-  const end = right - picture.radius;
-  caption(picture, row, endLabel(picture.eventLog, band), [x, end], isViolent ? tokens.dead : tokens.left);
+  caption(picture, row, endLabel(picture.eventLog, band), [start, right - radius], colour);
 }
 
 const clockLabels = {
@@ -265,7 +268,7 @@ export function notchText({ clock, keys }: RestartBand, other: string | null): s
 function paintNotch({ ctx, radius, tokens }: Picture, row: Row, x: number, band: RestartBand): void {
   const isGood = band.clock === "restored";
   const r = radius * 1.25;
-  ctx.strokeStyle = ctx.fillStyle = isGood ? tokens.ok : tokens.warning;
+  ctx.strokeStyle = ctx.fillStyle = isGood ? tokens.text2 : tokens.danger;
   ctx.lineWidth = tokens.stroke * 1.3;
   strokeLine(ctx, x, row.y - r * 1.5, x, row.y + r * 1.5);
   ctx.beginPath();
@@ -282,7 +285,7 @@ function paintNotch({ ctx, radius, tokens }: Picture, row: Row, x: number, band:
 /** Writes a word in its colour, if there is room for it. */
 function caption({ ctx, tokens }: Pen, row: Row, word: string, [left, right]: Span, colour: string): void {
   const y = row.y + tokens.size * 0.3;
-  ctx.font = `600 ${tokens.size * 0.8}px ${tokens.font}`;
+  ctx.font = `650 ${tokens.size * 0.9}px ${tokens.font}`;
   if (ctx.measureText(word).width > right - left) return;
   prepareHalo({ ctx, tokens }, "alphabetic");
   ctx.strokeText(word, left, y);

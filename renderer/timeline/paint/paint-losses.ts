@@ -1,5 +1,6 @@
 /** Writes beside the cross of a lost message whom it was meant for. */
 import { prepareHalo } from "./canvas.ts";
+import { lossColour } from "./colours.ts";
 import type { Arrow } from "../scene.ts";
 import type { Picture } from "./picture.ts";
 
@@ -11,7 +12,8 @@ export interface TextBox {
 }
 
 /** `taken`: the texts that are written already. A name that finds no room is left to the tooltip. */
-export function paintReceivers({ ctx, layout, radius, scene, tokens }: Picture, taken: TextBox[]): void {
+export function paintReceivers(picture: Picture, taken: TextBox[]): void {
+  const { ctx, layout, radius, scene, tokens } = picture;
   const size = tokens.size * 0.8;
   const lost = scene.arrows.filter(
     ({ kind, isSelected, isMarked }) => kind === "lost" && (scene.hasLabels || isSelected || isMarked),
@@ -25,7 +27,6 @@ export function paintReceivers({ ctx, layout, radius, scene, tokens }: Picture, 
     );
   ctx.font = `550 ${size}px ${tokens.font}`;
   prepareHalo({ ctx, tokens });
-  ctx.fillStyle = tokens.danger;
   for (const arrows of together(lost, size * 4)) {
     const [first, last] = [arrows[0]!, arrows.at(-1)!];
     const text = `to ${[...new Set(arrows.map(({ event }) => event.peer ?? "?"))].join(", ")}`;
@@ -44,6 +45,7 @@ export function paintReceivers({ ctx, layout, radius, scene, tokens }: Picture, 
     if (box === undefined) continue;
     taken.push(box);
     ctx.strokeText(text, box.left, box.y);
+    ctx.fillStyle = lossColour(picture, first);
     ctx.fillText(text, box.left, box.y);
   }
 }

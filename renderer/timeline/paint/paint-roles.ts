@@ -1,7 +1,10 @@
 /** Paints the roles of a node, such as leader or candidate, as ribbons along its lane. */
 import type { Row } from "../lanes/layout.ts";
+import { strokeLine } from "./canvas.ts";
 import { pxOfTime } from "./paint-lanes.ts";
 import type { Picture } from "./picture.ts";
+import { styleOf } from "../../../shared/kinds/stories.ts";
+import { bandHalfOf } from "./paint-values.ts";
 import { readerOf } from "../../../shared/kinds/readers.ts";
 
 interface Ribbon {
@@ -26,19 +29,29 @@ export function ribbonsIn(picture: Picture, { node }: Row): Ribbon[] {
   return ribbons.sort((a, b) => Number(b.isLeader) - Number(a.isLeader));
 }
 
-/** A leader's ribbon is filled, and any other is dashed. Their words are placed with the other labels. */
+/**
+ * A leader's ribbon is filled, and any other is dashed. As in the story, it is a strip under the lane where the lane has
+ * values. Its words are placed with the other labels.
+ */
 export function paintRoles(picture: Picture): void {
-  const { ctx, layout, radius, tokens } = picture;
+  const { ctx, eventLog, layout, radius, tokens } = picture;
+  const isStrip = styleOf(eventLog).look.bands === "copies";
   ctx.lineWidth = tokens.stroke * 0.7;
   for (const row of layout.rows) {
     for (const { left, right, isLeader, isRivalled } of ribbonsIn(picture, row)) {
       ctx.fillStyle = ctx.strokeStyle = isRivalled ? tokens.danger : tokens.consensus;
+      ctx.setLineDash(isLeader ? [] : [4, 3]);
+      if (isStrip) {
+        const y = row.y + bandHalfOf(picture) + radius * 0.3;
+        ctx.lineWidth = isLeader ? radius * 0.6 : tokens.stroke;
+        strokeLine(ctx, left, y, right, y);
+        continue;
+      }
       ctx.beginPath();
       ctx.rect(left, row.y - radius * 1.3, right - left, radius * 2.6);
       ctx.globalAlpha = 0.24;
       if (isLeader) ctx.fill();
       ctx.globalAlpha = 1;
-      ctx.setLineDash(isLeader ? [] : [4, 3]);
       ctx.stroke();
     }
   }

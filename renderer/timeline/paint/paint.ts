@@ -1,6 +1,6 @@
 /** Paints a scene: first the lanes and everything that lasts, then messages, then events, and the frame last. */
 import { clipTo, fillRect, setStroke } from "./canvas.ts";
-import { arrowColour, markColour } from "./colours.ts";
+import { arrowColour, isDimmed, lossColour, markColour } from "./colours.ts";
 import { paintColumns, paintUnreadParts } from "./paint-columns.ts";
 import { paintCuts } from "./paint-cuts.ts";
 import { faultStripsOf, paintFaultStrips } from "./paint-faults.ts";
@@ -9,13 +9,14 @@ import { paintGutter } from "./paint-gutter.ts";
 import { traceCross, traceGlyph, tracePath } from "../../base/ui/glyphs.ts";
 import { paintAxis, paintBreaks, paintClocksFrom, paintFlags, paintGrid, paintPoles } from "./paint-frame.ts";
 import { isOneStep, paintLabels } from "./paint-labels.ts";
-import { paintCone, paintConeLanes, paintConeLabels } from "./paint-cone.ts";
+import { coneIn, paintCone, paintConeNames } from "./paint-cone.ts";
 import { paintBands, paintLanes, paintStates, paintStripes } from "./paint-lanes.ts";
 import { pill } from "./paint-overlay.ts";
 import type { Arrow, Dot } from "../scene.ts";
 import { guessedMessage } from "../../../shared/trace/imported/imported.ts";
 import { paintFailures } from "./paint-failures.ts";
 import { paintRoles } from "./paint-roles.ts";
+import { paintValueNames, paintValues, valueStripesIn } from "./paint-values.ts";
 import type { Picture } from "./picture.ts";
 import { arrowhead, type Point, towards } from "../../../shared/pictures/drawing/shapes.ts";
 
@@ -27,17 +28,18 @@ export function paintScene(picture: Picture): void {
   // The words above the events of the first lane need some of the room under the flags.
   const top = layout.top - tokens.size * 0.5;
   clipTo(ctx, [layout.gutter, top, layout.width - layout.gutter, layout.height - top]);
+  paintBands(picture);
   paintGrid(picture);
   paintUnreadParts(picture);
   paintPoles(picture);
-  paintBands(picture);
-  paintCone(picture);
+  const [cone, values] = [coneIn(picture), valueStripesIn(picture)];
+  if (cone !== null) paintCone(picture, cone);
   paintStripes(picture);
+  paintLanes(picture);
+  paintValues(picture, values);
   paintRoles(picture);
   const strips = faultStripsOf(picture);
   paintFaultStrips(picture, strips);
-  paintLanes(picture);
-  paintConeLanes(picture);
   paintStates(picture);
   paintColumns(picture, dimmed);
   paintArrows(picture);
@@ -46,12 +48,14 @@ export function paintScene(picture: Picture): void {
   paintCuts(picture);
   paintMarks(picture);
   paintFailures(picture);
-  paintReceivers(picture, paintLabels(picture, strips));
+  paintValueNames(picture, values);
+  const taken = paintLabels(picture, strips);
+  paintReceivers(picture, taken);
+  if (cone !== null) paintConeNames(picture, cone, taken);
   ctx.restore();
   paintAxis(picture);
   paintFlags(picture);
   paintClocksFrom(picture);
-  paintConeLabels(picture);
   paintGutter(picture);
 }
 
@@ -108,7 +112,7 @@ function paintArrow(picture: Picture, arrow: Arrow, radius: number, headPx: numb
     if (kind === "arrived") ctx.fill();
     else ctx.stroke();
   } else if (kind === "lost") {
-    ctx.strokeStyle = tokens.danger;
+    ctx.strokeStyle = lossColour(picture, arrow);
     ctx.lineWidth *= 1.7;
     ctx.beginPath();
     traceCross(ctx, x2, y2, radius * 0.62);
@@ -120,11 +124,10 @@ function paintMarks(picture: Picture): void {
   const { ctx, scene, tokens, radius } = picture;
   const groups = Map.groupBy(
     scene.marks,
-    (mark) => `${markColour(picture, mark)} ${mark.standing === "concurrent"}`,
+    (mark) => `${markColour(picture, mark)} ${isDimmed(picture, mark)}`,
   );
   for (const group of groups.values()) paintGroup(picture, group);
   for (const mark of scene.marks) {
-    if (scene.hasLabels && (mark.standing === "past" || mark.standing === "future")) paintEdge(picture, mark);
     if (mark.isWarned) paintCorner(picture, mark);
     if (mark.isConflict) ring(ctx, mark, tokens.warning, tokens.stroke * 1.2, radius * 1.9);
     if (mark.isMatch) ring(ctx, mark, tokens.accent, tokens.stroke * 1.7, radius * 2.3);
@@ -136,7 +139,7 @@ function paintMarks(picture: Picture): void {
 function paintGroup(picture: Picture, group: readonly Dot[]): void {
   const { ctx, tokens, radius, scene } = picture;
   const colour = markColour(picture, group[0]!);
-  const isDotted = group[0]!.standing === "concurrent";
+  const isDotted = isDimmed(picture, group[0]!);
   ctx.globalAlpha = isDotted ? 0.15 : 0.38;
   ctx.fillStyle = colour;
   for (const { x1, x2, row } of group) {
@@ -177,13 +180,6 @@ function paintGroup(picture: Picture, group: readonly Dot[]): void {
 function sizeOf(mark: Dot, radius: number): number {
   const count = mark.end - mark.start;
   return isOneStep(mark) ? radius : radius * (1.08 + Math.min(0.4, Math.log10(count) * 0.2));
-}
-
-/** Marks an event of the past on its left edge, and an event of the future on its right edge. */
-function paintEdge({ ctx, radius, tokens }: Picture, mark: Dot): void {
-  const x = mark.standing === "past" ? mark.x1 - radius * 1.7 : mark.x2 + radius * 1.7;
-  ctx.fillStyle = tokens.accent;
-  ctx.fillRect(x - tokens.stroke * 0.6, mark.row.y - radius * 0.95, tokens.stroke * 1.2, radius * 1.9);
 }
 
 /** Marks the corner of an event whose clock is wrong. */

@@ -37,6 +37,8 @@ export interface Picture extends Pen {
   readonly selection: TimelineSelection | null;
   readonly lanes: readonly NodeId[];
   readonly followed: EventTones | null;
+  /** True when only the causal past of one node is shown. */
+  readonly isPerspective: boolean;
   /** True at the finest level of detail, which has all clocks and all beliefs. */
   readonly isWhole: boolean;
   /** The moment from which clocks are counted, if a person has set one. */

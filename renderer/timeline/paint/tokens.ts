@@ -22,6 +22,10 @@ export function readTokens(element: Element) {
     text2: of("text-2"),
     text3: of("text-3"),
     accent: of("accent"),
+    accentSoft: of("accent-soft"),
+    future: of("future"),
+    futureSoft: of("future-soft"),
+    faint: of("faint"),
     put: of("put"),
     get: of("get"),
     delete: of("delete"),
@@ -37,10 +41,14 @@ export function readTokens(element: Element) {
     danger: of("danger"),
     ok: of("ok"),
     cut: of("cut"),
+    cutSoft: of("cut-soft"),
     nodes: Object.fromEntries(nodeTones.map((tone) => [tone, of(tone)])) as Readonly<
       Record<NodeTone, string>
     >,
     values: Object.fromEntries(allValueTones.map((tone) => [tone, of(tone)])) as Readonly<
+      Record<ValueTone, string>
+    >,
+    softValues: Object.fromEntries(allValueTones.map((tone) => [tone, of(`${tone}-soft`)])) as Readonly<
       Record<ValueTone, string>
     >,
     font: of("font") || "sans-serif",

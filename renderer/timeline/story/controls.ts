@@ -5,7 +5,8 @@ import { latest, moved, type View } from "../../../shared/pictures/story/picture
 import type { Mark } from "../../../shared/pictures/story/types.ts";
 import { noteGesture } from "../../base/gesture-rest.ts";
 import { isImported } from "../../base/session/imported.ts";
-import { isGoingOn, labStore, selectEvent } from "../../base/store.ts";
+import { isGoingOn, labStore, selectedId, selectEvent } from "../../base/store.ts";
+import { shownTimeline } from "../shown.ts";
 import type { TimelineHandle } from "../types.ts";
 import { type Scene, spanOf } from "./scene.ts";
 
@@ -100,6 +101,7 @@ export function handleOf(stage: Stage): TimelineHandle {
       return scene && spanOf(scene);
     },
     scene: () => stage.scene(),
+    showView: (view) => stage.setView(view),
     laneOrder: () => stage.scene()?.order ?? [],
     focus: () => stage.focus(),
     clockOf: ({ id }) => stage.scene()?.story.markOf.get(id)?.clock ?? null,
@@ -115,6 +117,15 @@ export function handleOf(stage: Stage): TimelineHandle {
   };
 }
 
+/** Changes to the next level, and zooms from the story's time to the events of the selected mark. */
+export function openSelected(): void {
+  labStore.getState().setDetail("messages");
+  requestAnimationFrame(() => {
+    const id = selectedId(labStore.getState());
+    if (id !== null) shownTimeline.current?.showSelected(id);
+  });
+}
+
 /** Handles the keys of the picture while it has the focus. Returns whether the key was handled. */
 export function onKey(stage: Stage, key: string): boolean {
   const state = labStore.getState();
@@ -124,7 +135,7 @@ export function onKey(stage: Stage, key: string): boolean {
     ArrowRight: () => step(stage, "next"),
     ArrowUp: () => changeLane(stage, true),
     ArrowDown: () => changeLane(stage, false),
-    Enter: state.selection?.kind === "event" && (() => state.setDetail("messages")),
+    Enter: state.selection?.kind === "event" && openSelected,
     Home: () => handle.fit(),
     End: isGoingOn(state) && state.showPresent,
     Escape: state.selection !== null && (() => state.select(null)),

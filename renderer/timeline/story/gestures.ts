@@ -6,7 +6,7 @@ import { useAnnotations } from "../../base/session/annotations.ts";
 import { labStore, selectedId } from "../../base/store.ts";
 import type { Edits } from "../navigation/gestures.ts";
 import type { TimelineTarget } from "../types.ts";
-import { move, onKey, type Stage } from "./controls.ts";
+import { move, onKey, openSelected, type Stage } from "./controls.ts";
 import { momentAt } from "./scene.ts";
 
 /** A press that moves further than this many pixels is a drag. */
@@ -94,7 +94,7 @@ export function attachGestures(element: HTMLElement, stage: Stage, hands: Hands)
   on("dblclick", (event) => {
     const [x, y] = pointOf(event);
     const node = rowAt(y)?.nodes[0];
-    if (targetOf(event)?.kind === "event") labStore.getState().setDetail("messages");
+    if (targetOf(event)?.kind === "event") openSelected();
     else if (node !== undefined && x < (stage.scene()?.picture.plot.left ?? 0)) hands.edits.toggleGroup(node);
   });
   on("wheel", (event) => {

@@ -27,12 +27,16 @@ export const originOf = (eventLog: EventLog, { marks }: Story): TimeMs | null =>
 const digitsFor = (spanMs: number): number =>
   spanMs === 0 ? 1 : clamp(Math.ceil(Math.log10(10_000 / spanMs)), 1, 6);
 
-/** The line and its labels stay between the pixels `from` and `to`. */
-export function timeAxisOf(scene: Scene, from = 0, to = scene.size.width): Shape[] {
+const caveat = "not to scale";
+
+/** The caveat, the line and its labels stay between the pixels `least` and `to`. */
+export function timeAxisOf(scene: Scene, least = 0, to = scene.size.width): Shape[] {
   const { story, picture, size, measure, origin } = scene;
   const [{ px, plot }, { em }, { columns }] = [picture, size, story];
   if (origin === null || columns.length === 0) return [];
   const font = { size: Math.max(11, em * 0.9), weight: 450 };
+  const caveatLeft = Math.max(least, em * 1.5);
+  const from = caveatLeft + measure(caveat, font) + em * 0.6;
   const first = lowerBound(columns, ({ x }) => px(x) < plot.left);
   const end = lowerBound(columns, ({ x }) => px(x) <= plot.right);
   const seen = columns.slice(first, end);
@@ -83,6 +87,7 @@ export function timeAxisOf(scene: Scene, from = 0, to = scene.size.width): Shape
   const stops = [start, ...breaks.map(({ x }) => x).sort((a, b) => a - b), stop];
   const half = em * 0.16;
   return [
+    textAt([caveatLeft, heights.text * em], { text: caveat, font, fill: "text-3" }),
     ...stops.slice(1).map((next, index) =>
       horizontalLine(stops[index]! + (index === 0 ? 0 : half), next - half, y, {
         ...look,

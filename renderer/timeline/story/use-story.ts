@@ -64,7 +64,7 @@ function askedOf({ selection, anchor, marked }: LabStore): number[] {
 }
 
 /** The story ends at the cursor, unless something later is pointed at. */
-function untilOf(state: LabStore): TimeMs | null {
+export function untilOf(state: LabStore): TimeMs | null {
   const { cursor, eventLog, unfolding } = state;
   if (cursor === null || unfolding) return cursor;
   return askedOf(state).reduce((until, id) => Math.max(until, eventLog.event(id)?.at ?? until), cursor);

@@ -53,7 +53,7 @@ function canvasDrawing(canvas: TimelineCanvas): Drawing {
   const shapes = canvasShapes({ left: 0, top: 0, right: width, bottom: height }, (ctx) =>
     canvas.paintOn(ctx),
   );
-  const key = `Solid lanes: ${side("past")}. Dashed: ${side("future")}. Dotted: ${side("concurrent")}.`;
+  const key = `Left area: ${side("past")}. Right area: ${side("future")}. Outside both: ${side("concurrent")}.`;
   return { width, height, shapes, sentences: side("past") === "" ? [] : [key] };
 }
 

@@ -135,7 +135,8 @@ export const nodeFaultSpans = oncePer((all: readonly Interval[]) => {
   return [...byNode].flatMap(([node, intervals]) =>
     spansOf(periodsOf(intervals), (period) => {
       const text = describeNode(period);
-      return text === "" ? [] : [[text, { node, text }]];
+      const isBlocked = ofKind(period, "link").some((link) => link.isBlocked);
+      return text === "" ? [] : [[text, { node, text, isBlocked }]];
     }),
   );
 });

@@ -71,7 +71,7 @@ function oklab([r, g, b]: Triple): Triple {
 
 const operations = ["put", "get", "delete", "internal", "membership", "consensus"];
 const statuses = ["alive", "suspect", "dead", "left"];
-const onSurfaces = ["text", "text-2", "text-3", "accent", "danger", "warning", "ok", "cut", "lab"];
+const onSurfaces = ["text", "text-2", "text-3", "accent", "future", "danger", "warning", "ok", "cut", "lab"];
 
 describe.each(["light", "dark", "projector"])("theme %s", (theme) => {
   const tokens = { ...(theme === "projector" && tokensOf("light")), ...tokensOf(theme) };
@@ -99,6 +99,11 @@ describe.each(["light", "dark", "projector"])("theme %s", (theme) => {
       );
     for (const value of ["value-1", "value-2", "value-3", "value-4", "value-old"])
       expect(contrast(tokens[value]!, tokens[`${value}-soft`]!), value).toBeGreaterThanOrEqual(4.5);
+  });
+
+  it("the names of a light cone are readable on its areas", () => {
+    for (const name of ["accent", "future"])
+      expect(contrast(tokens[name]!, tokens[`${name}-soft`]!), name).toBeGreaterThanOrEqual(4.5);
   });
 
   it("the edges of controls stand out", () => {

@@ -534,7 +534,7 @@ describe("faults on the lanes", () => {
     await page.close();
   });
 
-  it("leave a gap where a node was dead, also under a light cone", async () => {
+  it("leave a dotted gap where a node was dead, also under a light cone", async () => {
     let last = 0;
     const page = await showing((trace) => {
       exchange(trace, "A", "B");
@@ -546,11 +546,13 @@ describe("faults on the lanes", () => {
     await page.evaluate((id) => window.harness.select({ kind: "event", id }), last);
     await idle(page);
     const [painted, { middle }] = [await paintedOn(page), await placesOf(page)];
-    const covers = (node: string) =>
-      painted.lines.some(
-        ({ x1, x2, y1, y2 }) => y1 === heightOf(painted, node) && y1 === y2 && x1 < middle && x2 > middle,
-      );
-    expect([covers("A"), covers("B")]).toEqual([true, false]);
+    const linesOn = (node: string) =>
+      painted.lines
+        .filter(
+          ({ x1, x2, y1, y2 }) => y1 === heightOf(painted, node) && y1 === y2 && x1 < middle && x2 > middle,
+        )
+        .map(({ isDashed }) => (isDashed ? "dotted" : "solid"));
+    expect([linesOn("A"), linesOn("B")]).toEqual([["solid"], ["dotted"]]);
     await page.close();
   });
 });

@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 
 export interface Painted {
   readonly texts: { text: string; x: number; y: number }[];
-  readonly lines: { x1: number; y1: number; x2: number; y2: number; colour: string }[];
+  readonly lines: { x1: number; y1: number; x2: number; y2: number; colour: string; isDashed: boolean }[];
   readonly dots: { x: number; y: number; colour: string }[];
 }
 
@@ -18,7 +18,8 @@ export const paintedOn = (page: Page): Promise<Painted> =>
         arc: (x: number, y: number) => painted.dots.push({ x, y, colour: ctx.fillStyle as string }),
         moveTo: (x: number, y: number) => void ([x1, y1] = [x, y]),
         lineTo(x2: number, y2: number) {
-          painted.lines.push({ x1, y1, x2, y2, colour: ctx.strokeStyle as string });
+          const isDashed = ctx.getLineDash().length > 0;
+          painted.lines.push({ x1, y1, x2, y2, colour: ctx.strokeStyle as string, isDashed });
           [x1, y1] = [x2, y2];
         },
       }),

@@ -143,7 +143,7 @@ describe("of a live cluster", () => {
   it.each(["messages", "everything"] as const)("the level %s has its light cone", async (detail) => {
     await writeOf(real.page, "milk").click();
     await real.showDetail(detail);
-    await expectSaved(detail, "the timeline", pictureOf(real.page), ["node-5", "Dashed: future"]);
+    await expectSaved(detail, "the timeline", pictureOf(real.page), ["node-5", "Right area: future"]);
   });
 
   it.each([

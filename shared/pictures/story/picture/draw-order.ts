@@ -1,8 +1,9 @@
 /** Draws how the selected marks stand to the others: their light cones, that two are concurrent, and cuts. */
 import { priorities } from "./priorities.ts";
 import { clockInUse, showsOwnCounters, ownCounter } from "../numbering.ts";
-import { coneOf, orphansOf, relationOf } from "../order.ts";
+import { orphansOf, relationOf } from "../order.ts";
 import type { Mark } from "../types.ts";
+import { drawCone } from "./draw-cone.ts";
 import { alongside, beside, either, level } from "./labels.ts";
 import { between, type Point } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
@@ -10,11 +11,11 @@ import type { Sheet } from "./sheet.ts";
 export function drawOrder(sheet: Sheet): void {
   const { selected, hasCones, slide, past } = sheet.focus;
   drawGuessedOrder(sheet);
-  if (slide?.cone != null) drawCone(sheet, slide.cone, true);
+  if (slide?.cone != null) drawCone(sheet, slide.cone);
   if (slide?.cut != null) drawCut(sheet, slide.cut);
-  if (past?.mark !== undefined) drawCone(sheet, past.mark, true, ["past"]);
-  else if (hasCones && past == null)
-    for (const mark of selected) drawCone(sheet, mark, selected.length === 1);
+  if (past?.mark !== undefined) drawCone(sheet, past.mark, ["past"]);
+  // The cones of two marks would overlap. One is enough, because the other mark lies in it or outside.
+  else if (hasCones && past == null && selected.length > 0) drawCone(sheet, selected.at(-1)!);
   const [first, last] = (slide?.pair ?? selected).toSorted((a, b) => a.x - b.x);
   if (first === undefined || last === undefined) return;
   if (relationOf(sheet.story, first, last) === "concurrent") drawTie(sheet, first, last);
@@ -41,94 +42,6 @@ function drawGuessedOrder(sheet: Sheet): void {
       target: { kind: "event", id: mark.lead.id },
       isOptional: true,
     });
-  }
-}
-
-const serverConeName = ({ story }: Sheet, side: "past" | "future"): string =>
-  `${side === "past" ? "possible causal past" : "possible causal future"}${story.hasUnseenBytes ? ", and perhaps more" : ""}`;
-
-/** A lane without marks has no edge of its own: the cone passes over it. */
-function drawCone(
-  sheet: Sheet,
-  mark: Mark,
-  isNamed: boolean,
-  sides: readonly ("past" | "future")[] = ["past", "future"],
-): void {
-  const { plot, rows, em } = sheet;
-  const cone = coneOf(sheet.story, mark, sheet.focus.past == null ? sheet.focus.selected : []);
-  const fill = isNamed || mark.value === null ? "accent" : mark.value.tone;
-  for (const side of sides) {
-    const far = side === "past" ? plot.left : plot.right;
-    const reach = rows.pitch * 0.5;
-    const lanes = rows.rows.flatMap(({ nodes, y }) => {
-      const ends = nodes.flatMap((node) => cone.get(node) ?? []);
-      const places = ends.flatMap((end) => (side === "past" ? end.lastPast : end.firstFuture)?.x ?? []);
-      const x = sheet.px(side === "past" ? Math.max(...places) : Math.min(...places));
-      return ends.length === 0
-        ? []
-        : [{ y, x: places.length === 0 ? null : Math.min(plot.right, Math.max(plot.left, x)) }];
-    });
-    // The cone ends half a lane before a lane that it does not reach.
-    const points = lanes.flatMap(({ x, y }, index): Point[] => {
-      if (x === null) return [];
-      const bevel = x + Math.sign(far - x) * Math.min(Math.abs(far - x), reach * 1.5);
-      const opening: Point[] =
-        lanes[index - 1]?.x == null
-          ? [
-              [far, y - reach],
-              [bevel, y - reach],
-            ]
-          : [];
-      const closing: Point[] =
-        lanes[index + 1]?.x == null
-          ? [
-              [bevel, y + reach],
-              [far, y + reach],
-            ]
-          : [];
-      return [...opening, [x, y], ...closing];
-    });
-    sheet.layers.ground.push({ kind: "path", points, isClosed: true, fill, opacity: 0.12 });
-    const hasGaps = sheet.story.faults.some(
-      ({ kind, from, to }) => kind === "gap" && (side === "past" ? from < mark.x : (to ?? Infinity) > mark.x),
-    );
-    const isGuessed = isNamed && sheet.focus.guessedCones?.includes(side) === true;
-    // The outline keeps it visible on the tint of a partition.
-    sheet.layers.lanes.push({
-      kind: "path",
-      points,
-      stroke: fill,
-      width: 1,
-      opacity: 0.5,
-      ...((isGuessed || hasGaps || sheet.story.hasUnseenBytes) && {
-        dash: [em * 0.4, em * 0.45],
-        opacity: 1,
-      }),
-    });
-    const inside = lanes
-      .filter(({ x }) => x !== null && Math.abs(x - far) > em * 4)
-      .flatMap(({ y }) => [y - reach * 0.68, y + reach * 0.68, y - reach - em * 0.7, y + reach + em * 0.7]);
-    if (isNamed)
-      sheet.labels.push({
-        lines: [
-          {
-            text: sheet.story.look.ordersByBytes
-              ? serverConeName(sheet, side)
-              : isGuessed
-                ? `${side}, with guesses`
-                : hasGaps
-                  ? `${side}, as far as recorded`
-                  : side,
-            fill,
-            font: sheet.font(1, 650),
-          },
-        ],
-        priority: priorities.cone,
-        places: (width, height) =>
-          inside.map((y) => [side === "past" ? far + em * 0.4 : far - em * 0.4 - width, y - height / 2]),
-        halo: null,
-        isOptional: true,
-      });
   }
 }
 

@@ -15,6 +15,7 @@ export const priorities = {
   relation: 92,
   accentedMessage: 91,
   markedEvent: 90,
+  coneInWindow: 89,
   note: 88,
   bandInside: 87,
   instantFault: 86,

@@ -17,7 +17,7 @@ export interface Focus {
   readonly marked: ReadonlySet<Mark>;
   /** The request whose way is drawn in full. */
   readonly request: RequestId | null;
-  /** Whether the light cones of the selected marks are drawn. */
+  /** Whether the light cone of the last selected mark is drawn. */
   readonly hasCones: boolean;
   /** Whether the whole trace orders the two selected events, even if no arrows do. */
   readonly isOrdered?: boolean | undefined;

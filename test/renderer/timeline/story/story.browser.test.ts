@@ -1,4 +1,5 @@
 /** The story level in a real browser, over five simulated nodes. */
+import type { Page } from "playwright-core";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { Axe } from "../../shell/axe.ts";
 import { useSimulatedWindow } from "../../shell/real-window.ts";
@@ -9,7 +10,20 @@ const inspector = () => real.panel("inspector").getByRole("article");
 const heading = (name: string | RegExp) => inspector().getByRole("heading", { name, level: 2 }).waitFor();
 const texts = () => pictureOf(real.page).locator("text").allTextContents();
 const numbers = async () => (await texts()).filter((text) => /^[{⟨]/.test(text));
+const lanesIn = (all: readonly string[]) => all.filter((text) => /^node-\d$/.test(text)).join();
 const xOf = async (text: string) => (await writeOf(real.page, text).boundingBox())!.x;
+
+/** The texts of the next frame of a finer level. */
+const paintedTexts = (page: Page): Promise<string[]> =>
+  page.evaluate(async () => {
+    const ctx = document.querySelectorAll<HTMLCanvasElement>("[data-timeline] canvas")[1]!.getContext("2d")!;
+    const painted: string[] = [];
+    ctx.fillText = (text) => void painted.push(text);
+    document.fonts.dispatchEvent(new Event("loadingdone"));
+    while (painted.length === 0) await new Promise(requestAnimationFrame);
+    Reflect.deleteProperty(ctx, "fillText");
+    return painted;
+  });
 
 beforeEach(() => writeOnBothSides(real.page));
 afterEach(() => expect(real.complaints).toEqual([]));
@@ -50,6 +64,44 @@ it("the keyboard follows a write to its copy, and opens the events that a mark s
   await page.keyboard.press("[");
   await heading("node-1: write milk");
   await page.keyboard.press("Escape");
+});
+
+it("keeps the selection, the time and the order of the lanes from level to level", async () => {
+  const { page } = real;
+  const writesInView = async () => {
+    const shown = await page.locator('[data-idle="true"][data-shown]').getAttribute("data-shown");
+    const [from, to] = shown!.split(" ").map(Number);
+    const requests = real.running.pushed.filter(({ name }) => name === "request");
+    return requests.filter(({ at }) => from! <= at && at <= to!).map(({ detail }) => detail?.["value"]);
+  };
+  await page.keyboard.press("Escape");
+  // The sides are named in another order than that of their first nodes.
+  const groups = [
+    ["node-2", "node-4"],
+    ["node-5", "node-3", "node-1"],
+  ];
+  await real.running.call("partition.make", { kind: "custom", groups });
+  await expect.poll(async () => lanesIn(await texts())).toMatch(/node-2,node-4|node-4,node-2/);
+  await writeOf(page, "milk").click();
+  await labelOf(page, "future").waitFor();
+  // Later events would move the marks of a story that follows the present.
+  await page.mouse.wheel(0, -1);
+  await real.button("Back to the present").waitFor();
+  const [lanes, milk] = [lanesIn(await texts()), await xOf("milk")];
+  for (const level of ["messages", "everything"] as const) {
+    await real.showDetail(level);
+    await real.idle();
+    expect(await writesInView()).toEqual(expect.arrayContaining(["milk", "eggs"]));
+    await heading(/milk/);
+    const painted = await paintedTexts(page);
+    expect(lanesIn(painted)).toBe(lanes);
+    expect(painted).toEqual(
+      expect.arrayContaining(["past", "future", ...(level === "messages" ? ["eggs"] : [])]),
+    );
+  }
+  await real.showDetail("story");
+  await expect.poll(() => xOf("milk")).toBeCloseTo(milk, 0);
+  await labelOf(page, "future").waitFor();
 });
 
 it("zooms at the pointer, pans, and returns to the present", async () => {

@@ -38,6 +38,10 @@ describe("the time axis", () => {
         const edges = [150, ...labels.flatMap(({ left, right }) => [left, right]), 900].map(Math.round);
         expect(edges).toEqual(edges.toSorted((a, b) => a - b));
 
+        const caveat = labels.shift()!;
+        expect(caveat.text).toBe("not to scale");
+        const start = caveat.right + given.size.em * 0.6;
+
         const labelAt = (x: number) => labels.find(({ left, right }) => left <= x && x <= right);
         expect(ticks).toHaveLength(labels.filter(({ text }) => !text.startsWith("+")).length);
         for (const x of ticks) {
@@ -53,7 +57,7 @@ describe("the time axis", () => {
           const before = story.columns[index]!;
           const [left, right, ms] = [px(before.x), px(after.x), after.at - before.at];
           if (left < plot.left || right > plot.right) continue;
-          if ((left + right) / 2 <= 150 || (left + right) / 2 >= 900) continue;
+          if ((left + right) / 2 <= start || (left + right) / 2 >= 900) continue;
           expect(slashes.filter((x) => left < x && x < right)).toHaveLength(ms > 1_500 ? 2 : 0);
           const text = labelAt((left + right) / 2)?.text;
           if (ms <= 1_500 || text?.startsWith("+") !== true) continue;
