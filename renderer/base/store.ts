@@ -15,6 +15,7 @@ import type { EventClock } from "../../shared/pictures/story/types.ts";
 import { Causality, causalityOf } from "../../shared/trace/order/causality.ts";
 import { isSimulatedLab } from "../../shared/trace/cluster.ts";
 import { carriesDataIn } from "../../shared/trace/order/data-messages.ts";
+import { hasDiagramClock } from "../../shared/trace/diagram/clocks.ts";
 import { EventLog, type Opening } from "../../shared/trace/event-log.ts";
 import { subjectOfKey } from "../../shared/trace/clients/latest-request.ts";
 import type { Subject } from "../../shared/trace/search/subject.ts";
@@ -213,9 +214,14 @@ export interface LabStore extends Prefs {
   ) => Promise<CommandResults[Name] | undefined>;
 }
 
-/** The causal order that the timeline uses for light cones. */
-export const conesOf = ({ causes, causality, dataCausality }: LabStore): Causality =>
-  causes === "data" ? dataCausality : causality;
+/**
+ * The causal order of searches and paths, and of light cones in a session without a diagram clock (./event-clock.ts).
+ * In a session with one, choosing the node's clock makes every message count.
+ */
+export function conesOf({ causes, causality, dataCausality, eventClock, eventLog }: LabStore): Causality {
+  const countsAll = hasDiagramClock(eventLog) ? eventClock === "node" : causes === "everything";
+  return countsAll ? causality : dataCausality;
+}
 
 export const selectedId = ({ selection }: Pick<LabStore, "selection">): number | null =>
   selection?.kind === "event" ? selection.id : null;

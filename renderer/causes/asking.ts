@@ -11,7 +11,8 @@ import { listMoment } from "../actions/waiting.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { showEvent, showEvents } from "../base/show-event.ts";
 import { currentProof, markedBy, useProof } from "../base/shown-proof.ts";
-import { labStore, type LabStore, selectedEvent } from "../base/store.ts";
+import { selectionClock } from "../base/event-clock.ts";
+import { conesOf, labStore, type LabStore, selectedEvent } from "../base/store.ts";
 import { chooseSubject } from "../base/subject.ts";
 import { showToast } from "../base/toasts.ts";
 import { decidingStep } from "../proof/rows.ts";
@@ -100,7 +101,8 @@ export const causeCommands: readonly WindowCommand[] = [
     enabled: (state) => selectedEvent(state) !== undefined,
     run(state) {
       const from = state.eventLog.event(state.anchor ?? 0);
-      const order = state.causes === "data" ? state.dataCausality : null;
+      const countsAll = selectionClock(state) === "node" || conesOf(state) === state.causality;
+      const order = countsAll ? null : state.dataCausality;
       if (from === undefined)
         showToast({ level: "info", text: "First select the event at which the path begins, and press E." });
       else showSteps(explainPath(inquiryOf(state), from, selectedEvent(state)!, order));

@@ -13,7 +13,8 @@ import {
 import { useShallow } from "zustand/react/shallow";
 import { lettersWide } from "../../shared/text/abbreviate.ts";
 import { useOperations } from "../base/features.ts";
-import { conesOf, labStore, selectEvent, showsMembership, useLab } from "../base/store.ts";
+import { selectionOrder } from "../base/event-clock.ts";
+import { labStore, selectEvent, showsMembership, useLab } from "../base/store.ts";
 import { openTransferDialog } from "../base/host/transfer-dialog.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
@@ -95,7 +96,7 @@ function useFilter(terms: FilterTerms): EventFilter {
   const eventLog = useLab((state) => state.eventLog);
   const membership = useLab(showsMembership);
   const text = useLab((state) => state.search);
-  const cones = useLab(conesOf);
+  const cones = useLab(selectionOrder);
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const filter = useMemo(
     () => new EventFilter({ ...terms, text, membership }, eventLog, cones),

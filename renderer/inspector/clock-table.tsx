@@ -2,10 +2,12 @@
 import type { ReactNode } from "react";
 import { clockNodes, ownCounter, showsOwnCounters } from "../../shared/pictures/story/numbering.ts";
 import type { Story } from "../../shared/pictures/story/types.ts";
+import type { EventClock } from "../../shared/trace/diagram/names.ts";
 import { colourOf } from "../base/colours.ts";
 import { useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
+import { ClockChoice } from "./clock-choice.tsx";
 import styles from "./clock-table.module.css";
 import { NodeHeading } from "../causes/node-heading.tsx";
 import type { ShownEvent } from "./shown-event.ts";
@@ -14,16 +16,18 @@ interface Props {
   readonly events: readonly ShownEvent[];
   /** Null at the finer levels of the timeline. */
   readonly story: Story | null;
+  /** The clock that the events show. Null in a session that has a numbering of its own. */
+  readonly eventClock: EventClock | null;
   /** A sentence below the table. */
   readonly children: ReactNode;
 }
 
 /** An entry stands out where it is ahead of the other event's. */
-export function ClockTable({ events, story, children }: Props) {
+export function ClockTable({ events, story, eventClock, children }: Props) {
   const lanes = useLab((state) => state.eventLog.lanes);
   const scrolled = useScrollFocus<HTMLDivElement>();
   const marks = events.flatMap(({ mark }) => mark ?? []);
-  const isOwn = story !== null && showsOwnCounters(story, marks);
+  const isOwn = eventClock === null && story !== null && showsOwnCounters(story, marks);
   const nodes = isOwn
     ? [...new Set(marks.map(({ node }) => node))]
     : story === null
@@ -32,8 +36,12 @@ export function ClockTable({ events, story, children }: Props) {
   const entryOf = ({ clock, mark }: ShownEvent, node: string) =>
     isOwn ? (mark?.node === node ? ownCounter(mark) : null) : (clock?.[node] ?? 0);
   return (
-    <section className={styles["clocks"]}>
-      <h3>{isOwn ? "The node's own clock" : events.length === 1 ? "Vector clock" : "Vector clocks"}</h3>
+    <section className={styles["clocks"]} data-clock={eventClock}>
+      {eventClock === null ? (
+        <h3>{isOwn ? "The node's own clock" : events.length === 1 ? "Vector clock" : "Vector clocks"}</h3>
+      ) : (
+        <ClockChoice value={eventClock} hasBoth={events.every(({ whyUncounted }) => whyUncounted === null)} />
+      )}
       <div ref={scrolled} className={styles["scrolled"]}>
         <table>
           <thead>
@@ -51,7 +59,7 @@ export function ClockTable({ events, story, children }: Props) {
               const { strong, soft } = colourOf(shown.tone);
               const other = events.find((each) => each !== shown);
               return (
-                <tr key={shown.event.id}>
+                <tr key={shown.event.id} data-event={shown.event.id}>
                   <th scope="row" style={{ color: strong }}>
                     {shown.name}
                   </th>

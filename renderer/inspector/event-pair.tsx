@@ -1,15 +1,19 @@
 /** Compares two selected events in one sentence and a table of their clocks. */
 import { readerOf } from "../../shared/kinds/readers.ts";
+import { type ClockComparison, compareByClock } from "../../shared/explain/causes/event-clocks.ts";
 import { describePair } from "../../shared/explain/causes/pair.ts";
 import { ownCounter, showsOwnCounters } from "../../shared/pictures/story/numbering.ts";
 import { relationOf } from "../../shared/pictures/story/order.ts";
+import type { Story } from "../../shared/pictures/story/types.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
+import type { Relation } from "../../shared/trace/order/causality.ts";
 import { timeOrder } from "../../shared/trace/event-log.ts";
 import { laneName } from "../../shared/trace/imported/sketched.ts";
 import { eventsOfRequest } from "../../shared/trace/search/subjects.ts";
 import { isTimed, describeTime } from "../../shared/trace/imported/times.ts";
 import { runCommand } from "../base/commands.ts";
-import { conesOf, useLab } from "../base/store.ts";
+import { selectionClock, selectionOrder } from "../base/event-clock.ts";
+import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Fact } from "../base/ui/event-parts.tsx";
 import { Fold } from "../base/ui/fold.tsx";
@@ -20,35 +24,71 @@ import { duration } from "../base/format.ts";
 import { useShownStory } from "../timeline/story/shown-story.ts";
 import { ClockTable } from "./clock-table.tsx";
 import { EventList } from "./event-list.tsx";
-import { namedApart, shownEvent } from "./shown-event.ts";
+import { describeStamped, namedApart, type ShownEvent, shownEvent } from "./shown-event.ts";
+
+const rules: Readonly<Record<Relation, string>> = {
+  concurrent: "Each clock is greater than the other clock in at least one entry.",
+  same: "Events of the same step share a clock.",
+  before: "The later clock is at least as high in every entry.",
+  after: "The later clock is at least as high in every entry.",
+};
+
+/** Whether a node shows a counter again that it had used before it lost its clock. */
+function isSetBack(story: Story | null, a: ShownEvent, b: ShownEvent, hasNodeClocks: boolean): boolean {
+  const { node } = a.event;
+  if (node !== b.event.node || a.event.life === b.event.life) return false;
+  if (hasNodeClocks) return (b.clock?.[node] ?? Infinity) <= (a.clock?.[node] ?? 0);
+  if (story === null || a.mark === undefined || b.mark === undefined) return false;
+  return showsOwnCounters(story, [a.mark, b.mark]) && ownCounter(b.mark) <= ownCounter(a.mark);
+}
 
 export function EventPair({ one, other }: { readonly one: RecordedEvent; readonly other: RecordedEvent }) {
   const eventLog = useLab((state) => state.eventLog);
   const causality = useLab((state) => state.causality);
-  const cones = useLab(conesOf);
+  const cones = useLab(selectionOrder);
+  const eventClock = useLab(selectionClock);
   const cursor = useLab((state) => state.cursor);
   const canHeal = useLab((state) => state.mode.kind === "live" && state.cursor === null);
   const { partition } = useSteadyModel(250);
   const story = useShownStory((shown) => shown.story);
   const hasCones = useShownStory((shown) => shown.hasCones);
   const [first, last] = timeOrder(one, other) <= 0 ? [one, other] : [other, one];
-  const [a, b] = [shownEvent(eventLog, story, first), shownEvent(eventLog, story, last)];
-  const marks = a.mark !== undefined && b.mark !== undefined ? ([a.mark, b.mark] as const) : null;
-  const relation = marks === null ? cones.relation(first.id, last.id) : relationOf(story!, ...marks);
-  const hasPath = relation !== "concurrent" || cones.relation(first.id, last.id) !== "concurrent";
-  const isSetBack =
-    story !== null &&
-    marks !== null &&
-    showsOwnCounters(story, marks) &&
-    first.node === last.node &&
-    ownCounter(marks[1]) <= ownCounter(marks[0]);
-  const { title, sentence, caveat } = isSetBack
-    ? {
-        title: "A clock that ran backwards",
-        sentence: `${first.node} lost its clock between the two events. By their clocks, the later event appears to be the earlier one.`,
-        caveat: null,
-      }
-    : describePair(eventLog, causality, [a, b], relation, cursor);
+  const [a, b] = [
+    shownEvent(eventLog, story, first, eventClock),
+    shownEvent(eventLog, story, last, eventClock),
+  ];
+  const [rowA, rowB] = namedApart(a, b) as [ShownEvent, ShownEvent];
+  const hasClocks = a.clock !== null && b.clock !== null;
+  const compare = (): ClockComparison => {
+    if (eventClock !== null && hasClocks) {
+      const pair = [
+        { ...a, event: a.stamped },
+        { ...b, event: b.stamped },
+      ] as const;
+      return compareByClock(eventLog, causality, pair, eventClock, cursor);
+    }
+    const relation =
+      story !== null && a.mark !== undefined && b.mark !== undefined
+        ? relationOf(story, a.mark, b.mark)
+        : cones.relation(first.id, last.id);
+    return {
+      ...describePair(eventLog, causality, [a, b], relation, cursor),
+      relation,
+      areClocksWrong: false,
+    };
+  };
+  const { relation, caveat, areClocksWrong, ...words } = compare();
+  const order = eventClock === null ? cones : causality;
+  const hasPath = relation !== "concurrent" || order.relation(first.id, last.id) !== "concurrent";
+  const { title, sentence } =
+    eventClock !== "diagram" && isSetBack(story, a, b, eventClock === "node")
+      ? {
+          title: "A clock that ran backwards",
+          sentence: `${first.node} lost its clock between the two events. By its own counter, the later event appears to be the earlier one.`,
+        }
+      : words;
+  const notes =
+    eventClock === "node" ? [...new Set([a.whyUncounted, b.whyUncounted]), describeStamped([a, b])] : [];
   const requests = [...new Set([first.request, last.request])].filter((request) => request !== undefined);
   const lost = requests
     .flatMap((request) => eventsOfRequest(eventLog, request))
@@ -61,14 +101,12 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
           <WholeNames text={sentence} />
         </p>
       </header>
-      {a.clock !== null && b.clock !== null && (
-        <ClockTable events={namedApart(a, b)} story={story}>
-          {relation === "concurrent"
-            ? "Each clock is greater than the other clock in at least one entry."
-            : relation === "same"
-              ? "Events of the same step share a clock."
-              : "Each entry of the earlier clock is less than or equal to that of the later clock."}{" "}
-          {caveat}
+      {eventClock !== null && caveat !== null && <p className={styles["warning"]}>{caveat}</p>}
+      {hasClocks && (
+        <ClockTable events={[rowA, rowB]} story={story} eventClock={eventClock}>
+          {[!areClocksWrong && rules[relation], eventClock === null && caveat, ...notes]
+            .filter(Boolean)
+            .join(" ")}
         </ClockTable>
       )}
       {!readerOf(eventLog).seesInside && caveat !== null && <p className={styles["quiet"]}>{caveat}</p>}
@@ -88,7 +126,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
       {lost.length > 0 && <EventList title="Lost messages" events={lost} />}
       <Fold title="Details">
         <dl className={styles["facts"]}>
-          {namedApart(a, b).map(({ event, name }) => (
+          {[rowA, rowB].map(({ event, name }) => (
             <Fact key={event.id} name={name}>
               {[laneName(eventLog, event.node), describeTime(eventLog, event)].filter(Boolean).join(", ")}
             </Fact>

@@ -10,9 +10,10 @@ import { requestOf } from "../../shared/trace/clients/requests.ts";
 import { sentenceOf } from "../../shared/trace/words/sentences.ts";
 import { hasRecord, showRecord, showRecordLabel } from "../actions/show-record.ts";
 import { openKey } from "../base/chosen-key.ts";
+import { selectionClock, selectionOrder } from "../base/event-clock.ts";
 import { duration, plural, timeOfDay } from "../base/format.ts";
 import { kindIn } from "../base/kind-views.ts";
-import { conesOf, select, selectEvent, useLab } from "../base/store.ts";
+import { select, selectEvent, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { Link } from "../base/ui/event-parts.tsx";
 import { EventQuestions } from "../causes/event-questions.tsx";
@@ -25,7 +26,7 @@ import { ClockTable } from "./clock-table.tsx";
 import { EventDecision } from "./decision.tsx";
 import { EventList } from "./event-list.tsx";
 import { EventPair } from "./event-pair.tsx";
-import { shownEvent } from "./shown-event.ts";
+import { describeStamped, type ShownEvent, shownEvent } from "./shown-event.ts";
 import { RequestFlowSection } from "../timeline/request-flow.tsx";
 import { SelectedGap } from "./gaps.tsx";
 import { restartOf } from "../../shared/trace/faults/restarts.ts";
@@ -99,13 +100,20 @@ function ImportNotes({ event }: { readonly event: RecordedEvent }) {
   );
 }
 
+/** Sentences that each end with a space. */
+function nodeClockNotes(shown: ShownEvent): string {
+  const why = shown.whyUncounted && `${shown.whyUncounted} The light cones follow the true order.`;
+  return [why, describeStamped([shown])].map((note) => (note ? `${note} ` : "")).join("");
+}
+
 function OneEvent({ event }: { readonly event: RecordedEvent }) {
   const eventLog = useLab((state) => state.eventLog);
   const causality = useLab((state) => state.causality);
-  const cones = useLab(conesOf);
+  const cones = useLab(selectionOrder);
+  const eventClock = useLab(selectionClock);
   const story = useShownStory((shown) => shown.story);
   const isLogged = useLab((state) => hasRecord(state, event));
-  const shown = shownEvent(eventLog, story, event);
+  const shown = shownEvent(eventLog, story, event, eventClock);
   const { markSentence, Facts, hidesClock } = kindIn(eventLog).event ?? {};
   const { RequestFacts } = kindIn(eventLog);
   const lead = shown.mark?.lead ?? event;
@@ -128,11 +136,14 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
       {RequestFacts && <RequestFacts eventLog={eventLog} event={event} />}
       {isWritten(event) && <ImportNotes event={event} />}
       {isRestart && <Recovery start={lead} />}
-      {!isRestart && shown.clock !== null && !hidesClock && (
-        <ClockTable events={[shown]} story={story}>
-          Each entry counts that node’s {story === null ? "events" : "marks"} in the causal past. Shift+click
-          another event to compare.
-          {conesWithGaps(eventLog, event).includes("past") &&
+      {(!isRestart || eventClock !== null) && shown.clock !== null && !hidesClock && (
+        <ClockTable events={[shown]} story={story} eventClock={eventClock}>
+          {eventClock === null &&
+            `Each entry counts that node’s ${story === null ? "events" : "marks"} in the causal past. `}
+          {eventClock === "node" && nodeClockNotes(shown)}
+          Shift+click another event to compare.
+          {eventClock === null &&
+            conesWithGaps(eventLog, event).includes("past") &&
             " Events in a gap of the recording are not counted."}
         </ClockTable>
       )}

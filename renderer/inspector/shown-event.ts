@@ -1,12 +1,16 @@
 /** An event as the timeline shows it, so that the inspector uses the same words, colour and clock. */
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
+import { whyNoDiagramClock } from "../../shared/explain/causes/event-clocks.ts";
 import { readerOf } from "../../shared/kinds/readers.ts";
 import type { ValueTone } from "../../shared/pictures/story/tones.ts";
 import type { Mark, Story } from "../../shared/pictures/story/types.ts";
 import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
+import { diagramClockOf } from "../../shared/trace/diagram/clocks.ts";
+import type { EventClock } from "../../shared/trace/diagram/names.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { isWritten } from "../../shared/trace/imported/imported.ts";
 import { laneName } from "../../shared/trace/imported/sketched.ts";
+import { eventClockOf, isOfNode } from "../base/event-clock.ts";
 import { kindIn } from "../base/kind-views.ts";
 import { labStore } from "../base/store.ts";
 import { subjectOf } from "../base/subject.ts";
@@ -22,6 +26,10 @@ export interface ShownEvent {
   readonly title: string;
   readonly tone: ValueTone;
   readonly clock: VectorClock | null;
+  /** The event that the node's clock is read from: the lead of its mark, or else the event itself. */
+  readonly stamped: RecordedEvent;
+  /** Why it lacks a diagram clock, where other events of the session have one. */
+  readonly whyUncounted: string | null;
 }
 
 function nameOf(
@@ -50,11 +58,19 @@ function nameOf(
   return mark.label ?? answer ?? otherwise;
 }
 
-export function shownEvent(eventLog: EventLog, story: Story | null, event: RecordedEvent): ShownEvent {
+/** `eventClock` is null in a session that has a numbering of its own. */
+export function shownEvent(
+  eventLog: EventLog,
+  story: Story | null,
+  event: RecordedEvent,
+  eventClock: EventClock | null,
+): ShownEvent {
   const mark = story?.markOf.get(event.id);
   const name = nameOf(eventLog, story, mark, event);
   const lane = laneName(eventLog, event.node);
-  const isCounted = event.node !== labLane && event.type !== "lost" && readerOf(eventLog).seesInside;
+  const isCounted = isOfNode(event) && readerOf(eventLog).seesInside;
+  const stamped = isCounted ? (mark?.lead ?? event) : event;
+  const isUncounted = eventClock !== null && isCounted && diagramClockOf(eventLog, event) === null;
   return {
     event,
     mark,
@@ -63,9 +79,13 @@ export function shownEvent(eventLog: EventLog, story: Story | null, event: Recor
     tone: mark?.value?.tone ?? shownTimeline.current?.toneOf?.(event) ?? "value-old",
     clock: !isCounted
       ? null
-      : story === null
-        ? (shownTimeline.current?.clockOf(event) ?? null)
-        : (mark?.clock ?? null),
+      : eventClock !== null
+        ? eventClockOf(eventLog, stamped, eventClock)
+        : story === null
+          ? (shownTimeline.current?.clockOf(event) ?? null)
+          : (mark?.clock ?? null),
+    stamped,
+    whyUncounted: isUncounted ? whyNoDiagramClock(eventLog, stamped) : null,
   };
 }
 
@@ -77,4 +97,13 @@ export function namedApart<Shown extends Pick<ShownEvent, "name" | "title">>(a: 
     ...each,
     name: `${each.name} (${place === 0 ? "first" : "second"})`,
   }));
+}
+
+/** Says which events the node's clocks are of, where a mark stands for several. Otherwise "". */
+export function describeStamped(shown: readonly ShownEvent[]): string {
+  if (shown.every(({ mark }) => mark === undefined || mark.events.length === 1)) return "";
+  const names = shown.map(
+    ({ stamped: { type, name } }) => `“${type === "local" ? name : `${type} ${name}`}”`,
+  );
+  return `Recorded at ${names.length === 1 ? "this step's event" : "the events"} ${names.join(" and ")}.`;
 }

@@ -115,11 +115,11 @@ const isPointing = ({ event, node, why, search = "" }: PageView): boolean =>
 
 /** `saved` is the view at the time of the export. A fragment replaces its selection and its times. */
 export async function followAddress(saved: PageView, source: Source | null): Promise<void> {
-  const { marked, axis, membership, detail, why, episodes = [] } = saved;
+  const { marked, axis, membership, detail, eventClock, why, episodes = [] } = saved;
   usePageEpisodes.setState({ episodes });
   let [written, following] = ["", 0];
   const showLinked = async () => {
-    const view = { marked, axis, membership, detail, why, ...(viewIn(location.hash) ?? saved) };
+    const view = { marked, axis, membership, detail, eventClock, why, ...(viewIn(location.hash) ?? saved) };
     const step = new URLSearchParams(location.hash.slice(1)).get("step");
     const isFree = viewIn(location.hash) === null && !isPointing(saved) && currentProof() === null;
     following += 1;

@@ -1,5 +1,7 @@
 import { FilterX } from "lucide-react";
+import { clockWords } from "../../shared/trace/diagram/names.ts";
 import { isByHand } from "../actions/waiting.ts";
+import { coneClock } from "../base/event-clock.ts";
 import { hasGossip, useFeature } from "../base/features.ts";
 import { useKind } from "../base/kind-views.ts";
 import { isImported, useHasTimes, useShownAxis } from "../base/session/imported.ts";
@@ -98,11 +100,13 @@ function Tools() {
 function About() {
   const about = useShownStory((shown) => shown.about);
   const span = useSpanText();
+  // Only the finest level numbers all events. The story has a switch that names its numbers.
+  const clock = useLab((state) => (state.detail === "everything" ? coneClock(state) : null));
   if (useLab(isImported)) return <TraceSteps />;
   return (
     <>
       <HiddenRequests />
-      {[span, about].filter(Boolean).join(" · ")}
+      {[span, about, clock && `numbers: ${clockWords[clock].name}`].filter(Boolean).join(" · ")}
     </>
   );
 }

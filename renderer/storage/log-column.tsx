@@ -57,7 +57,7 @@ export function LogColumn({
           />
         )}
         {ofKey === null ? <PageButtons view={view} records={records} /> : <KeyCount {...ofKey} />}
-        <span className={styles["quiet"]}>{view.node}'s clock counter</span>
+        <span className={styles["quiet"]}>node's clock: own entry</span>
       </div>
       <Problem className={styles["problem"]} text={ofKey?.error ?? shown.error} />
       <RecordList {...list} />

@@ -73,7 +73,7 @@ function Circumstances({ record }: { readonly record: RecordView }) {
   const { clock, at, origin, replicas, term, index } = record;
   return (
     <>
-      <Fact name="Clock">
+      <Fact name="Node's clock">
         <code>{clockText(clock)}</code>
       </Fact>
       <Fact name="Written">{dateText(at)}</Fact>

@@ -1,4 +1,5 @@
 import type { NodeStorage, RecordView } from "../../shared/contract/storage.ts";
+import { clockWords } from "../../shared/trace/diagram/names.ts";
 import { naturalOrder } from "../../shared/trace/event-log.ts";
 import { useNodeColours } from "../base/colours.ts";
 import { shortName } from "../base/nodes.ts";
@@ -23,7 +24,7 @@ export function StoredClock({
     ...(value === null ? [] : [{ name: "now", clock: value }]),
   ];
   const nodes = [...new Set(rows.flatMap(({ clock }) => Object.keys(clock)))].sort(naturalOrder);
-  const title = kind === "memory" ? "Its vector clock, in memory only" : "Its stored vector clock";
+  const title = `${clockWords.node.title}, ${kind === "memory" ? "in memory only" : "as stored"}`;
   return (
     <ScrollPart label={title} className={styles["clock"]}>
       <h3>{title}</h3>

@@ -1,7 +1,9 @@
 import { readerOf } from "../../shared/kinds/readers.ts";
 import { lacksMessages } from "../../shared/trace/imported/highlights.ts";
+import { clockWords } from "../../shared/trace/diagram/names.ts";
 import { gapsDuring } from "../../shared/trace/gaps.ts";
 import { blindnessOf, coneCaveat } from "../../shared/trace/outside.ts";
+import { selectionClock } from "../base/event-clock.ts";
 import { hasGossip } from "../base/features.ts";
 import { useGuessedCones } from "../base/session/imported.ts";
 import { selectedId, useLab } from "../base/store.ts";
@@ -11,7 +13,8 @@ import styles from "./timeline.module.css";
 export function ConeKey() {
   const causes = useLab((state) => state.causes);
   const setCauses = useLab((state) => state.setCauses);
-  const hasChoice = useLab(hasGossip);
+  const eventClock = useLab(selectionClock);
+  const hasChoice = useLab(hasGossip) && eventClock === null;
   const guessed = useGuessedCones(useLab(selectedId));
   const hasGaps = useLab(({ eventLog }) => gapsDuring(eventLog).length > 0 || lacksMessages(eventLog));
   const caveat = useLab(({ eventLog }) => (readerOf(eventLog).seesInside ? null : coneCaveat(eventLog)));
@@ -42,6 +45,7 @@ export function ConeKey() {
       >
         concurrent{hasGaps && ", as far as recorded"}
       </span>
+      {eventClock !== null && <div>by {clockWords[eventClock].order}</div>}
       {hasChoice && (
         <label>
           by{" "}

@@ -1,4 +1,5 @@
 /** The context menu of the timeline, for an event, a lane or a moment. */
+import { hasDiagramClock } from "../../shared/trace/diagram/clocks.ts";
 import { nodeMenu } from "../actions/node-menu.ts";
 import { perspectiveItem } from "../actions/perspective.ts";
 import { hasRecord, showRecord, showRecordLabel } from "../actions/show-record.ts";
@@ -16,6 +17,7 @@ export function entriesFor(at: TimelineTarget | null): readonly MenuEntry[] {
   const { eventLog, mode, following, cursor, clocksFrom, detail, select, setCursor, countClocksFrom } =
     labStore.getState();
   const isStory = detail === "story";
+  const countsClocks = !isStory && !hasDiagramClock(eventLog);
   const moment: MenuEntry[] =
     at?.kind === "time" ? [{ label: "Show the lab at this moment", run: () => setCursor(at.at) }] : [];
   if (at?.kind === "event") {
@@ -50,10 +52,10 @@ export function entriesFor(at: TimelineTarget | null): readonly MenuEntry[] {
     moment.push(
       { label: "Write a note here…", keys: "M", run: () => writeNote(place) },
       { label: "Set or remove a bookmark", keys: "Shift+M", run: () => toggleBookmark(place) },
-      ...(isStory ? [] : [{ label: "Count clocks from here", run: () => countClocksFrom(from) }]),
+      ...(countsClocks ? [{ label: "Count clocks from here", run: () => countClocksFrom(from) }] : []),
     );
   }
-  if (clocksFrom !== null && !isStory)
+  if (clocksFrom !== null && countsClocks)
     moment.push({ label: "Count clocks from the beginning", run: () => countClocksFrom(null) });
   return [
     ...moment,

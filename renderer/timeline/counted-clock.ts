@@ -1,7 +1,7 @@
 /**
  * Clocks as in textbooks: for each node, how many steps an event could have known, counted over the drawn events and
  * from a moment that can be chosen. The nodes' own clocks have large numbers, because they count from their first start
- * and include gossip.
+ * and include gossip. The store and the register have the diagram clock instead (base/event-clock.ts).
  */
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../shared/ids.ts";

@@ -22,6 +22,7 @@ type Optional =
   | "session"
   | "density"
   | "cones"
+  | "eventClock"
   | "clocksFrom"
   | "scale"
   | "anchor"
@@ -122,6 +123,7 @@ export function Diagram({ ref, ...props }: DiagramProps) {
           ref={hover}
           eventLog={eventLog}
           causality={causality}
+          hasEventClocks={props.eventClock != null}
           countedOf={(event) => engine.current?.countedClock(event) ?? null}
         />
       </div>
@@ -144,6 +146,7 @@ function inputOf(props: Given): EngineInput {
     eventLog,
     causality,
     cones: props.cones ?? causality,
+    eventClock: props.eventClock ?? null,
     clocksFrom: props.clocksFrom ?? null,
     tokens,
     live,

@@ -14,6 +14,8 @@ import { selectedId, selectedEvent } from "../base/store.ts";
 import { BeliefIndex } from "./belief-index.ts";
 import { Camera } from "./navigation/camera.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
+import { latestEventOf } from "../../shared/pictures/story/true-past.ts";
+import { eventClockOf } from "../base/event-clock.ts";
 import { countedClock } from "./counted-clock.ts";
 import { hitAt, type Hit } from "./navigation/hit.ts";
 import { type Layout, layoutLanes } from "./lanes/layout.ts";
@@ -227,6 +229,8 @@ export class Engine {
   }
 
   countedClock(event: RecordedEvent): VectorClock | null {
+    const { eventLog, eventClock } = this.#input;
+    if (eventClock !== null) return eventClockOf(eventLog, event, eventClock);
     return countedClock(event, { ...this.#input, tracks: this.tracks });
   }
 
@@ -361,6 +365,7 @@ export class Engine {
       isWhole: this.#input.filter.membership,
       followed: this.#input.followed,
       isPerspective: viewpoint !== undefined,
+      eventClock: this.#input.eventClock,
       clocksFrom: this.#input.clocksFrom,
       countedOf: (event) => this.countedClock(event),
     };
@@ -381,8 +386,9 @@ export class Engine {
 
   /** See `SceneInput`. */
   get #viewpoint(): RecordedEvent | null | undefined {
-    const { seenBy, cursor } = this.#input;
+    const { seenBy, cursor, eventLog, eventClock } = this.#input;
     if (seenBy === null) return undefined;
+    if (eventClock !== null) return latestEventOf(eventLog, seenBy, cursor) ?? null;
     const events = this.tracks.of(seenBy)?.events ?? [];
     return events[lowerBound(events, ({ at }) => at <= (cursor ?? Infinity)) - 1] ?? null;
   }

@@ -6,7 +6,8 @@ import { Causality } from "../../shared/trace/order/causality.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { useShownAxis } from "../base/session/imported.ts";
 import { usePointed } from "../base/pointed.ts";
-import { conesOf, isGoingOn, labStore, type LabStore, showsMembership, useLab } from "../base/store.ts";
+import { coneClock, orderOf } from "../base/event-clock.ts";
+import { isGoingOn, labStore, type LabStore, showsMembership, useLab } from "../base/store.ts";
 import { useDensity } from "../base/use-density.ts";
 import { ConeKey } from "./cone-key.tsx";
 import { Diagram } from "./diagram.tsx";
@@ -74,14 +75,15 @@ export function EventDiagram(props: LevelProps) {
   const key = usePointed((pointed) => pointed.only);
   const filter = useMemo(() => ({ membership, key }), [membership, key]);
   const scale = useScale(filter);
-  const usualCones = useLab(conesOf);
   const isPerspective = seenBy !== null;
-  // A perspective counts exactly the messages that this level draws.
+  const eventClock = useLab(coneClock);
+  const usualCones = useLab((now) => orderOf(now, eventClock));
+  // Without an event clock, a perspective counts exactly the messages that this level draws.
   const drawnCones = useMemo(() => {
-    if (!isPerspective) return null;
+    if (!isPerspective || eventClock !== null) return null;
     if (filter.membership && filter.key === null) return causality;
     return new Causality(eventLog, (receive) => passes(receive, filter));
-  }, [isPerspective, eventLog, causality, filter]);
+  }, [isPerspective, eventClock, eventLog, causality, filter]);
   const { isUnread, onLook } = useUnread();
   const density = useDensity();
   const axis = useShownAxis();
@@ -99,6 +101,7 @@ export function EventDiagram(props: LevelProps) {
         cones={drawnCones ?? usualCones}
         seenBy={seenBy}
         onSeen={useSeenClock.setState}
+        eventClock={eventClock}
         clocksFrom={state.clocksFrom}
         tokens={tokens}
         live={isHappening}

@@ -3,6 +3,7 @@ import { lacksMessages } from "../../shared/trace/imported/highlights.ts";
 import { readerOf } from "../../shared/kinds/readers.ts";
 import type { Causality } from "../../shared/trace/order/causality.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
+import { clockWords } from "../../shared/trace/diagram/names.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { coneCaveat } from "../../shared/trace/outside.ts";
 import { reasonOf } from "../../shared/trace/words/words.ts";
@@ -201,7 +202,7 @@ function Clocks({ event, eventLog, causality }: EventInspectorProps) {
   if (event.clock === null) {
     if (event.op === "lab" || isWritten(event) || !readerOf(eventLog).seesInside) return null;
     return (
-      <Section title="The node's own clock">
+      <Section title={clockWords.node.title}>
         <p className={styles["quiet"]}>
           {event.type === "lost"
             ? "None: this happened in the network, so no node gave it a timestamp."
@@ -216,7 +217,7 @@ function Clocks({ event, eventLog, causality }: EventInspectorProps) {
   const mismatch = causality.mismatch(event.id);
   const differs = compare(event.clock, truth) !== "equal";
   return (
-    <Section title="The node's own clock">
+    <Section title={clockWords.node.title}>
       <p className={styles["clock"]}>
         <ClockLabel clock={event.clock} before={before} lanes={eventLog.lanes} />
       </p>

@@ -1,6 +1,8 @@
 import { readerOf } from "../../shared/kinds/readers.ts";
+import { clockWords } from "../../shared/trace/diagram/names.ts";
 import { isJoined } from "../../shared/trace/cluster.ts";
 import type { EventOperation } from "../../shared/events/event.ts";
+import { coneClock } from "../base/event-clock.ts";
 import { useFeature, useOperations } from "../base/features.ts";
 import { isImported } from "../base/session/imported.ts";
 import { useLab } from "../base/store.ts";
@@ -85,6 +87,7 @@ const ofBytes = (
 /** Explains everything that is drawn on the timeline. A word in the corner opens it. */
 export function Legend({ keys }: { readonly keys: readonly string[] }) {
   const [isImport, seesInside] = [useLab(isImported), useSeesInside()];
+  const eventClock = useLab(coneClock);
   return (
     <details className={styles["key"]}>
       <summary>Legend</summary>
@@ -104,8 +107,9 @@ export function Legend({ keys }: { readonly keys: readonly string[] }) {
             <>
               <dt>⟨2,0,1⟩</dt>
               <dd>
-                vector clock: how many steps of each node, in the order of their names, an event could have
-                known; right-click the timeline to set where counting starts
+                {eventClock === null
+                  ? "vector clock: how many steps of each node, in the order of their names, an event could have known; right-click the timeline to set where counting starts"
+                  : `${clockWords[eventClock].name}, with nodes in name order: it counts ${clockWords[eventClock].counts}; T switches to the other clock`}
               </dd>
             </>
           )}

@@ -7,7 +7,14 @@ import { isTimed } from "../../shared/trace/imported/times.ts";
 import type { EngineInput } from "./types.ts";
 
 /** "12 ms · concurrent", for the anchor and the selected event. Null unless these are two events. */
-export function measureOf({ anchor, causality, cones, eventLog, selection }: EngineInput): string | null {
+export function measureOf({
+  anchor,
+  causality,
+  cones,
+  eventClock,
+  eventLog,
+  selection,
+}: EngineInput): string | null {
   const from = eventLog.event(anchor ?? 0);
   const to = selection?.kind === "event" ? eventLog.event(selection.id) : undefined;
   if (from === undefined || to === undefined || from === to) return null;
@@ -20,7 +27,7 @@ export function measureOf({ anchor, causality, cones, eventLog, selection }: Eng
       : isApart(causality)
         ? "concurrent"
         : isApart(cones)
-          ? "concurrent by data messages"
+          ? `concurrent by ${eventClock === null ? "data messages" : "the diagram clock"}`
           : isGuessed
             ? "ordered only by a guess"
             : "causally ordered";

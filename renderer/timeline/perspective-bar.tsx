@@ -2,15 +2,19 @@
 import { X } from "lucide-react";
 import type { NodeId } from "../../shared/ids.ts";
 import { readerOf } from "../../shared/kinds/readers.ts";
-import { shownClock } from "../../shared/pictures/story/numbering.ts";
+import { eventClockText, shownClock } from "../../shared/pictures/story/numbering.ts";
 import { causalPastOf, peersOf } from "../../shared/pictures/story/perspective.ts";
+import { latestEventOf } from "../../shared/pictures/story/true-past.ts";
 import type { Story } from "../../shared/pictures/story/types.ts";
+import { diagramClockAt } from "../../shared/trace/diagram/clocks.ts";
+import { clockWords, type EventClock } from "../../shared/trace/diagram/names.ts";
 import { nodesInOrder, nodesLabel, statusLabel } from "../../shared/trace/faults/labels.ts";
 import { isDown } from "../../shared/trace/faults/processes.ts";
 import { inItsLog } from "../../shared/trace/keys/versions.ts";
 import type { SessionModel } from "../../shared/trace/state/model.ts";
 import { perspectiveTitle, togglePerspective } from "../actions/perspective.ts";
 import { colourOf } from "../base/colours.ts";
+import { coneClock } from "../base/event-clock.ts";
 import { hasGossip } from "../base/features.ts";
 import { numbersAt } from "../base/shown-key.ts";
 import { showsMembership, useLab } from "../base/store.ts";
@@ -31,6 +35,7 @@ interface Props {
 export function PerspectiveBar({ node }: Pick<Props, "node">) {
   const model = useSteadyModel(250);
   const story = useShownStory((shown) => shown.story);
+  const eventClock = useLab(coneClock);
   const isRemoved = model.nodes.get(node)?.status === "removed";
   return (
     <section className={styles["bar"]} aria-label={perspectiveTitle(node)}>
@@ -45,14 +50,19 @@ export function PerspectiveBar({ node }: Pick<Props, "node">) {
       </b>
       <p className={styles["facts"]}>
         <Status {...{ node, model }} />
-        {story === null ? <CountedClock /> : <StoryClock {...{ node, story }} />}
+        {eventClock !== null && <NamedClock {...{ node, eventClock }} />}
+        {story === null ? (
+          eventClock === null && <CountedClock />
+        ) : (
+          <StoryClock {...{ node, story, eventClock }} />
+        )}
         {!isRemoved && <Versions {...{ node, model }} />}
         {peersOf(model, node).map(({ status, peers }) => (
           <span key={status}>
             {beliefLabels[status]}: <b style={{ color: `var(--lc-${status})` }}>{nodesInOrder(peers)}</b>
           </span>
         ))}
-        <Rule story={story} />
+        <Rule {...{ story, eventClock }} />
       </p>
     </section>
   );
@@ -79,16 +89,51 @@ function Status({ node, model }: Props) {
   );
 }
 
-const Clock = ({ text }: { readonly text: string }) => (
+const Clock = ({
+  name = "clock of the drawn events",
+  text,
+}: {
+  readonly name?: string;
+  readonly text: string;
+}) => (
   <span>
-    vector clock: <b className={styles["clock"]}>{text}</b>
+    {name}: <b className={styles["clock"]}>{text}</b>
   </span>
 );
 
-function StoryClock({ node, story }: { readonly node: NodeId; readonly story: Story }) {
+/** It is read from the events, so it does not depend on what the timeline draws. */
+function NamedClock({ node, eventClock }: { readonly node: NodeId; readonly eventClock: EventClock }) {
+  const [eventLog, cursor] = [useLab((state) => state.eventLog), useLab((state) => state.cursor)];
+  const causality = useLab((state) => state.causality);
+  const latest = eventClock === "node" ? latestEventOf(eventLog, node, cursor) : undefined;
+  const clock = eventClock === "node" ? latest?.clock : diagramClockAt(eventLog, node, cursor ?? Infinity);
+  return (
+    <>
+      <Clock
+        name={clockWords[eventClock].name}
+        text={clock ? eventClockText(clock, eventLog.lanes) : "not known"}
+      />
+      {latest !== undefined && causality.mismatch(latest.id) !== null && (
+        <b>This clock disagrees with the true order.</b>
+      )}
+    </>
+  );
+}
+
+interface RuleProps {
+  readonly story: Story | null;
+  readonly eventClock: EventClock | null;
+}
+
+function StoryClock({
+  node,
+  story,
+  eventClock,
+}: RuleProps & { readonly node: NodeId; readonly story: Story }) {
   const cursor = useLab((state) => state.cursor);
   const past = causalPastOf(story, node, cursor);
   if (past === null) return <span>Pan to the time cursor to see its causal past.</span>;
+  if (eventClock !== null) return null;
   if (past.mark === undefined) return <span>It has no mark in this story yet, so everything is dimmed.</span>;
   return story.look.hasClocks && <Clock text={shownClock(story, [], past.mark).text} />;
 }
@@ -128,8 +173,14 @@ function Versions({ node, model }: Props) {
 }
 
 /** Says what is dimmed, and which messages count. */
-function Rule({ story }: { readonly story: Story | null }) {
+function Rule({ story, eventClock }: RuleProps) {
   const hidesGossip = useLab((state) => hasGossip(state) && !showsMembership(state));
+  if (eventClock !== null)
+    return (
+      <span className={styles["rule"]}>
+        Dimmed: outside its causal past, by {clockWords[eventClock].order}.
+      </span>
+    );
   const counted =
     story?.look.ordersByBytes === true
       ? "All bytes between the servers count as causes, including those that are not drawn."

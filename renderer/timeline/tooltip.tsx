@@ -2,6 +2,8 @@ import { type Ref, useImperativeHandle, useState } from "react";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { Causality } from "../../shared/trace/order/causality.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
+import { diagramClockOf } from "../../shared/trace/diagram/clocks.ts";
+import { clockWords } from "../../shared/trace/diagram/names.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { Fact } from "../base/ui/event-parts.tsx";
 import { ClockLabel } from "./clock-label.tsx";
@@ -31,6 +33,8 @@ interface TooltipProps {
   readonly ref: Ref<ShowHover>;
   readonly eventLog: EventLog;
   readonly causality: Causality;
+  /** True when the session has a diagram clock. Otherwise `countedOf` gives the first of the two clocks. */
+  readonly hasEventClocks: boolean;
   readonly countedOf: (event: RecordedEvent) => VectorClock | null;
 }
 
@@ -41,8 +45,8 @@ function keepInside(tooltip: HTMLElement | null, pointerY: number): void {
   tooltip.style.top = `${Math.max(0, Math.min(pointerY + 16, lowest))}px`;
 }
 
-/** Describes the event under the pointer: a sentence and its two clocks, the node's own one and the true one. */
-export function Tooltip({ ref, eventLog, causality, countedOf }: TooltipProps) {
+/** Describes the event under the pointer: a sentence and its two clocks. */
+export function Tooltip({ ref, eventLog, causality, hasEventClocks, countedOf }: TooltipProps) {
   const [hover, setHover] = useState<Hover | null>(null);
   useImperativeHandle(ref, () => ({ show: setHover }), []);
   if (hover === null) return null;
@@ -54,7 +58,7 @@ export function Tooltip({ ref, eventLog, causality, countedOf }: TooltipProps) {
   const lane = eventLog.lane(event.node);
   const before = lane[lane.indexOf(event) - 1]?.clock ?? null;
   const mismatch = causality.mismatch(event.id);
-  const counted = countedOf(event);
+  const counted = hasEventClocks ? diagramClockOf(eventLog, event) : countedOf(event);
   const side = x > width * 0.6 ? { right: width - x + 14 } : { left: x + 14 };
   return (
     <div ref={(element) => keepInside(element, y)} className={styles["tooltip"]} style={side} role="tooltip">
@@ -80,13 +84,12 @@ export function Tooltip({ ref, eventLog, causality, countedOf }: TooltipProps) {
         {event.clock !== null && (
           <>
             {counted !== null && (
-              <Fact name="clock">
+              <Fact name={hasEventClocks ? clockWords.diagram.name : "clock"}>
                 <ClockLabel clock={counted} before={null} lanes={eventLog.lanes} />
-                <br />
-                steps of each node that it could have known
+                {!hasEventClocks && <div>steps of each node that it could have known</div>}
               </Fact>
             )}
-            <Fact name="node’s own">
+            <Fact name={clockWords.node.name}>
               <ClockLabel clock={event.clock} before={before} lanes={eventLog.lanes} />
             </Fact>
           </>

@@ -7,6 +7,7 @@ import type { ValueTone } from "../../shared/pictures/story/tones.ts";
 import type { Causality } from "../../shared/trace/order/causality.ts";
 import type { Density } from "../../shared/trace/state/density.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
+import type { EventClock } from "../../shared/trace/diagram/names.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { Scale } from "../../shared/trace/waits.ts";
 import type { Selection } from "../base/store.ts";
@@ -107,6 +108,8 @@ export interface EngineInput {
   readonly causality: Causality;
   /** The order of events for the light cone and the counted clocks. */
   readonly cones: Causality;
+  /** The clock that labels show. Null in a session that has none of the two, whose clocks are counted from the picture. */
+  readonly eventClock: EventClock | null;
   /** The moment from which clocks are counted. When null, the first request of a client. */
   readonly clocksFrom: TimeMs | null;
   /** It must be a new object when the theme changes. */

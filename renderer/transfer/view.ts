@@ -19,6 +19,7 @@ export function shownView({
   axis,
   detail,
   clocks,
+  eventClock,
   eventLog,
 }: LabStore): PageView {
   const span = shownTimeline.current?.shownSpan() ?? null;
@@ -35,6 +36,7 @@ export function shownView({
     membership: detail === "everything",
     detail,
     clocks,
+    ...(eventClock !== null && { eventClock }),
     ...(why !== null && {
       why: {
         question: why.question,
@@ -62,6 +64,7 @@ export function showView(view: PageView): void {
     axis,
     marked: new Set(marked),
     ...(view.clocks && { clocks: view.clocks }),
+    ...(view.eventClock && { eventClock: view.eventClock }),
     detail:
       event?.op === "membership" ? "everything" : (view.detail ?? (membership ? "everything" : "story")),
   });

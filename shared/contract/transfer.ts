@@ -100,6 +100,8 @@ export const pageViewSchema = z
     detail: z.enum(["story", "messages", "everything"]),
     /** The numbers on the story. Without it, the reader's own setting applies. */
     clocks: z.enum(["versions", "events", "off"]),
+    /** The event clock of the store and the register. Without it, each level of detail shows its usual one. */
+    eventClock: z.enum(["diagram", "node"]),
     /** They stand above the outline. The export fills them in. */
     episodes: z.array(pageEpisodeSchema),
     /** The explanation that was open. */

@@ -34,6 +34,7 @@ export function Choice<Name extends string>(props: {
     readonly title?: string;
     /** One sentence that explains the option. */
     readonly about?: string;
+    readonly isDisabled?: boolean;
   }[];
   readonly value: Name;
   readonly onChange: (name: Name) => void;
@@ -53,6 +54,7 @@ export function Choice<Name extends string>(props: {
           key={option.name}
           value={option.name}
           className={styles["option"]}
+          disabled={option.isDisabled}
           aria-label={option.title}
           title={option.about ?? option.title}
         >
@@ -64,10 +66,12 @@ export function Choice<Name extends string>(props: {
 }
 
 /** A choice in plain words behind its label, for places where buttons would compete with a picture. */
-export function WordChoice<Name extends string>(props: Parameters<typeof Choice<Name>>[0]) {
+export function WordChoice<Name extends string>(
+  props: Parameters<typeof Choice<Name>>[0] & { readonly isLabelHidden?: boolean },
+) {
   return (
     <span className={styles["text"]}>
-      <span aria-hidden>{props.label}:</span>
+      {props.isLabelHidden !== true && <span aria-hidden>{props.label}:</span>}
       <Choice {...props} />
     </span>
   );

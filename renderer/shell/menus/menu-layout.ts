@@ -131,6 +131,7 @@ const timeline: readonly Spot[] = [
   named("show.sql", "Query with SQL"),
   "-",
   submenu("Detail", "detail.*", "-", named("membership", "Membership chatter")),
+  submenu("Event clock", "event-clock.diagram", "event-clock.node", "-", "event-clock.switch"),
   submenu("Perspective", "perspective.*"),
   submenu("Axis", "axis.*", "-", "fold.idle", "fold.chains"),
   submenu(

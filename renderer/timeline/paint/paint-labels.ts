@@ -17,6 +17,7 @@ import type { Row } from "../lanes/layout.ts";
 import type { Dot } from "../scene.ts";
 import { ribbonsIn } from "./paint-roles.ts";
 import { describeFailure, writtenText } from "../../../shared/trace/imported/written.ts";
+import { clockWords, type EventClock } from "../../../shared/trace/diagram/names.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
 import type { Picture } from "./picture.ts";
 import { readerFor, readerOf } from "../../../shared/kinds/readers.ts";
@@ -142,9 +143,10 @@ export function paintLabels(picture: Picture, strips: readonly FaultStrip[]): Te
       const named = mark.isChain === true ? first : isAlone ? ofStep : notableIn(mark);
       if (isShown && named !== undefined && !isExtraEnd(named))
         above.put(nameLabel(picture, mark, named), true);
-      const clock = isAlone && isShown ? clockLabel(picture, mark) : null;
-      if (!isAlone) below.put(countLabel(picture, mark), false);
-      else if (clock !== null) below.put(clock, true);
+      const hasClock = isAlone || (mark.standing === "self" && picture.eventClock !== null);
+      const clock = hasClock && isShown ? clockLabel(picture, mark) : null;
+      if (clock !== null) below.put(clock, true);
+      else if (!isAlone) below.put(countLabel(picture, mark), false);
     };
     for (const { text: phrase, left, right, isLeader, isRivalled } of ribbonsIn(picture, row))
       if (right - left > picture.tokens.size * (isLeader ? 1 : 4))
@@ -307,11 +309,11 @@ const monoLabel = (picture: Picture, mark: Dot, parts: readonly ClockPart[]): La
 };
 
 /**
- * The clock as text, counted over the drawn events. Stamps of the application and wrong node clocks are shown as they
- * are.
+ * The clock as text: the event clock in use, or else one that is counted over the drawn events. Stamps of the
+ * application are shown as they are, and so are wrong node clocks in place of counted ones.
  */
 function clockLabel(picture: Picture, mark: Dot): Label | null {
-  const { countedOf, isWhole, lanes } = picture;
+  const { countedOf, eventClock, isWhole, lanes } = picture;
   if (lanes.length > countersMax) return null;
   const { events } = mark.track;
   const last = mark.end - 1;
@@ -321,6 +323,7 @@ function clockLabel(picture: Picture, mark: Dot): Label | null {
   const stamp = isStamped ? stampOf(event) : event.clock;
   // The application stamps events only in lessons about clocks.
   if (stamp === null || !(isWhole || mark.standing === "self" || isStamped)) return null;
+  if (eventClock !== null && !isStamped) return eventClockLabel(picture, mark, eventClock);
   if (isStamped || mark.isWarned)
     return monoLabel(picture, mark, clockParts(stamp, stampBefore(events, last), lanes));
   const before = events[mark.start - 1];
@@ -330,6 +333,18 @@ function clockLabel(picture: Picture, mark: Dot): Label | null {
   if (!isWhole || mark.standing !== "self" || event.clock === null) return monoLabel(picture, mark, parts);
   const own = clockParts(event.clock, events[last - 1]?.clock ?? null, lanes);
   return monoLabel(picture, mark, [...parts, { text: " node’s own ", isChanged: false }, ...own]);
+}
+
+/** The label of the selection has the clock of the selected event, and names it. */
+function eventClockLabel(picture: Picture, mark: Dot, eventClock: EventClock): Label | null {
+  const { countedOf, eventLog, lanes, selection } = picture;
+  const { events } = mark.track;
+  const selected = mark.standing === "self" && selection?.kind === "event" && eventLog.event(selection.id);
+  const [clock, before] = [countedOf(selected || events[mark.end - 1]!), events[mark.start - 1]];
+  if (clock === null) return null;
+  const parts = clockParts(clock, (before && countedOf(before)) ?? clock, lanes);
+  const name = selected ? [{ text: ` ${clockWords[eventClock].name}`, isChanged: false }] : [];
+  return monoLabel(picture, mark, [...parts, ...name]);
 }
 
 const isOwn = (event: RecordedEvent) => stampOf(event) !== event.clock;

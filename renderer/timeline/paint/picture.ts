@@ -4,6 +4,7 @@ import type { NodeId, TimeMs } from "../../../shared/ids.ts";
 import type { EventTones } from "../../../shared/pictures/story/event-tones.ts";
 import type { Band } from "../../../shared/trace/faults/bands.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
+import type { EventClock } from "../../../shared/trace/diagram/names.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
 import type { BeliefIndex } from "../belief-index.ts";
 import type { Layout, Row } from "../lanes/layout.ts";
@@ -41,6 +42,8 @@ export interface Picture extends Pen {
   readonly isPerspective: boolean;
   /** True at the finest level of detail, which has all clocks and all beliefs. */
   readonly isWhole: boolean;
+  /** The clock that `countedOf` gives, in a session that has the two event clocks. */
+  readonly eventClock: EventClock | null;
   /** The moment from which clocks are counted, if a person has set one. */
   readonly clocksFrom: TimeMs | null;
   readonly countedOf: (event: RecordedEvent) => VectorClock | null;

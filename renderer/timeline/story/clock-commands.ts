@@ -1,7 +1,9 @@
-/** The commands that choose the numbers on the story. */
+/** The commands that choose the numbers on the story, and the event clock. */
 import { styleOf } from "../../../shared/kinds/stories.ts";
 import { isAble } from "../../../shared/node/features.ts";
-import type { WindowCommand } from "../../base/commands.ts";
+import { clockWords, eventClocks } from "../../../shared/trace/diagram/names.ts";
+import { oneOfSeveral, type WindowCommand } from "../../base/commands.ts";
+import { chosenClock } from "../../base/event-clock.ts";
 import { featuresOf } from "../../base/features.ts";
 import { type ClockMode, clockModes } from "../../base/prefs.ts";
 import { isImported } from "../../base/session/imported.ts";
@@ -23,7 +25,7 @@ export function hasClockMode(state: LabStore, mode: ClockMode): boolean {
 export const clockModeOf = (state: LabStore): ClockMode =>
   hasClockMode(state, state.clocks) ? state.clocks : "off";
 
-export const clockCommands: readonly WindowCommand[] = clockModes.map((mode) => ({
+const modeCommands: readonly WindowCommand[] = clockModes.map((mode) => ({
   id: `clocks.${mode}`,
   title: `Clocks: ${clockTitles[mode].toLowerCase()}`,
   group: "Timeline",
@@ -32,3 +34,27 @@ export const clockCommands: readonly WindowCommand[] = clockModes.map((mode) => 
   checked: (state) => clockModeOf(state) === mode,
   run: () => labStore.setState({ clocks: mode, detail: "story" }),
 }));
+
+const hasEventClocks = (state: LabStore): boolean => chosenClock(state) !== null;
+
+export const clockCommands: readonly WindowCommand[] = [
+  ...modeCommands,
+  ...eventClocks.map((eventClock): WindowCommand => ({
+    id: `event-clock.${eventClock}`,
+    ...oneOfSeveral("Event clock", clockWords[eventClock].name),
+    group: "Timeline",
+    keywords: "vector clock true order",
+    enabled: hasEventClocks,
+    checked: (state) => chosenClock(state) === eventClock,
+    run: () => labStore.setState({ eventClock }),
+  })),
+  {
+    id: "event-clock.switch",
+    title: "Switch to the other event clock",
+    group: "Timeline",
+    keys: ["T"],
+    keywords: "diagram node vector true order",
+    enabled: hasEventClocks,
+    run: (state) => labStore.setState({ eventClock: chosenClock(state) === "node" ? "diagram" : "node" }),
+  },
+];

@@ -1,10 +1,13 @@
 /** The story level of the timeline. */
 import { useCallback, useEffect, useMemo, useState } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { causalPastOf } from "../../../shared/pictures/story/perspective.ts";
 import { growing, latest, momentOf, type View } from "../../../shared/pictures/story/picture/view.ts";
+import { trueEdgesOf, withTrueEdges } from "../../../shared/pictures/story/true-past.ts";
 import { isSameJson } from "../../../shared/text/canonical.ts";
 import { firstSight } from "../../../shared/trace/imported/highlights.ts";
 import { hasBusyClients } from "../../../shared/trace/clients/latest-request.ts";
+import { coneClock } from "../../base/event-clock.ts";
 import { useByHand } from "../../base/offers.ts";
 import { useAnnotations } from "../../base/session/annotations.ts";
 import {
@@ -112,7 +115,15 @@ export function StoryDiagram(level: LevelProps) {
   const origin = useMemo(() => originOf(eventLog, story), [eventLog, story]);
   const seenBy = useLab((state) => state.seenBy);
   const seenAt = useLab((state) => (seenBy === null ? null : state.cursor));
-  const past = useMemo(() => seenBy && causalPastOf(story, seenBy, seenAt), [story, seenBy, seenAt]);
+  const edges = useLab(
+    useShallow((state) =>
+      seenBy && coneClock(state) === "node" ? trueEdgesOf(state.eventLog, story, seenBy, seenAt) : null,
+    ),
+  );
+  const past = useMemo(() => {
+    const drawn = seenBy && causalPastOf(story, seenBy, seenAt);
+    return drawn && edges ? withTrueEdges(drawn, story, edges) : drawn;
+  }, [story, seenBy, seenAt, edges]);
 
   const scene = useMemo(() => {
     if (box === null || box.width < 50 || box.height < 30) return null;

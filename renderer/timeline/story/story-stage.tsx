@@ -10,11 +10,17 @@ import {
 } from "react";
 import { styleOf } from "../../../shared/kinds/stories.ts";
 import { summaryOf } from "../../../shared/pictures/story/summary.ts";
-import { shownClock } from "../../../shared/pictures/story/numbering.ts";
+import {
+  clockNodes,
+  clockOfMark,
+  eventClockText,
+  shownClock,
+} from "../../../shared/pictures/story/numbering.ts";
 import type { Mark, Story } from "../../../shared/pictures/story/types.ts";
 import { versionsAt } from "../../../shared/pictures/story/versions.ts";
 import { walkSentence } from "../../../shared/explain/causes/walk.ts";
 import { hasBusyClients } from "../../../shared/trace/clients/latest-request.ts";
+import { clockWords } from "../../../shared/trace/diagram/names.ts";
 import { sentenceOf } from "../../../shared/trace/words/sentences.ts";
 import { describeTime } from "../../../shared/trace/imported/times.ts";
 import { useWaiting, waitingMenu } from "../../actions/waiting.ts";
@@ -104,7 +110,12 @@ export function StoryStage({
   useLaneInSight(element, scene, selected);
 
   return (
-    <div className={styles["story"]} data-idle={box !== null} data-until={until}>
+    <div
+      className={styles["story"]}
+      data-idle={box !== null}
+      data-until={until}
+      data-clock={story.eventClock}
+    >
       <div
         ref={element}
         className={styles["picture"]}
@@ -195,7 +206,10 @@ function Empty({ waitsFor }: { readonly waitsFor: string | null }) {
 /** A crowded picture leaves out some of its numbers. The tooltip has them all. */
 function numbersAt(story: Story, mark: Mark | undefined): string[] {
   if (mark === undefined) return [];
-  return story.clocks === "events" ? [shownClock(story, [], mark).text] : versionsAt(story, mark);
+  if (story.clocks !== "events") return versionsAt(story, mark);
+  const { name, clock } = clockOfMark(story, mark);
+  if (name === null) return [shownClock(story, [], mark).text];
+  return [`${clockWords[name].name} ${eventClockText(clock, clockNodes(story))}`];
 }
 
 function Tip({

@@ -2,10 +2,14 @@
 import type { Measure } from "../../../shared/pictures/drawing/shapes.ts";
 import { faultSentences } from "../../../shared/pictures/handouts/diagram/caption.ts";
 import { type Sheet, sheetOf } from "../../../shared/pictures/handouts/sheet.ts";
+import { clockOfMark } from "../../../shared/pictures/story/numbering.ts";
+import type { Story } from "../../../shared/pictures/story/types.ts";
 import { listed } from "../../../shared/text/listed.ts";
+import { clockWords } from "../../../shared/trace/diagram/names.ts";
 import { isUntimed } from "../../../shared/trace/imported/imported.ts";
 import { isSketched, laneName } from "../../../shared/trace/imported/sketched.ts";
 import { perspectiveTitle } from "../../actions/perspective.ts";
+import { chosenClock, coneClock, selectionClock } from "../../base/event-clock.ts";
 import { minutesText } from "../../base/format.ts";
 import { usePointed } from "../../base/pointed.ts";
 import { useAnnotations } from "../../base/session/annotations.ts";
@@ -54,7 +58,9 @@ function canvasDrawing(canvas: TimelineCanvas): Drawing {
     canvas.paintOn(ctx),
   );
   const key = `Left area: ${side("past")}. Right area: ${side("future")}. Outside both: ${side("concurrent")}.`;
-  return { width, height, shapes, sentences: side("past") === "" ? [] : [key] };
+  const clock = coneClock(labStore.getState());
+  const order = clock === null ? "" : ` The cones follow ${clockWords[clock].order}.`;
+  return { width, height, shapes, sentences: side("past") === "" ? [] : [key + order] };
 }
 
 /** At the finer levels the subject's key is no filter, unless a lesson has made it one. */
@@ -71,6 +77,20 @@ function spanText(): string {
   return [...new Set(drawnTimes(shown).map((at) => minutesText(at - eventLog.first)))].join(" to ");
 }
 
+/** Names the event clock, if the drawing has one. `story` is absent at the finer levels. */
+function clockSentences({ shapes }: Drawing, story: Story | undefined): string[] {
+  const state = labStore.getState();
+  const clock = (story === undefined ? coneClock : story.clocks === "events" ? chosenClock : selectionClock)(
+    state,
+  );
+  if (clock === null || !shapes.some((shape) => shape.kind === "text" && shape.text.includes("⟨"))) return [];
+  const isMixed =
+    story?.clocks === "events" && story.marks.some((mark) => clockOfMark(story, mark).name !== clock);
+  const { name, counts } = clockWords[clock];
+  const except = isMixed ? " unless labelled otherwise" : "";
+  return [`⟨…⟩ is the ${name}${except}, with nodes in name order. It counts ${counts}.`];
+}
+
 /** A proof that covers the timeline is saved in its place. */
 export function timelineSheet(): Sheet | null {
   const proof = document.querySelector('[data-part="timeline"] section[data-large="true"]');
@@ -84,6 +104,7 @@ export function timelineSheet(): Sheet | null {
   const hidden = eventLog.lanes.filter((node) => useAnnotations.getState().lanes.hidden.includes(node));
   const sentences = [
     ...drawing.sentences,
+    ...clockSentences(drawing, scene?.story),
     ...(seenBy === null
       ? []
       : [`${perspectiveTitle(seenBy)}: everything outside its causal past is dimmed.`]),

@@ -28,6 +28,15 @@ export interface PairDescription {
 
 const isWrite = ({ name, op }: RecordedEvent): boolean => name === "request" && op !== "get";
 
+/** What becomes of the versions, if both events are writes. Each sentence begins with a space. */
+export const describeWrites = (
+  eventLog: EventLog,
+  [a, b]: readonly [Named, Named],
+  areOrdered: boolean,
+  at: TimeMs | null,
+): string =>
+  isWrite(a.event) && isWrite(b.event) ? describeVersions(eventLog, [a.event, b.event], areOrdered, at) : "";
+
 /**
  * `shown`: how the first stands to the second by the messages that are drawn. `causality` knows all messages. `at` is
  * the moment that is looked at.
@@ -48,8 +57,7 @@ export function describePair(
   if (!readerOf(eventLog).seesInside)
     return describeServers(eventLog, shown === "after" ? [b, a] : [a, b], shown);
   const areWrites = isWrite(a.event) && isWrite(b.event);
-  const versions = (areOrdered: boolean) =>
-    areWrites ? describeVersions(eventLog, [a.event, b.event], areOrdered, at) : "";
+  const versions = (areOrdered: boolean) => describeWrites(eventLog, [a, b], areOrdered, at);
   if (shown !== "concurrent") {
     const order = describeOrder(eventLog, causality, shown === "before" ? [a, b] : [b, a]);
     return { ...order, sentence: order.sentence + versions(true) };

@@ -7,6 +7,7 @@ import { listed } from "../../text/listed.ts";
 import { counted, withCommas } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
 import type { Compared } from "../../trace/decisions/decision.ts";
+import { clockWords } from "../../trace/diagram/names.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { exitOf } from "../../trace/faults/processes.ts";
 import {
@@ -249,7 +250,7 @@ function clockTable(eventLog: EventLog, { node, start, recovered, ended, clocks 
   ];
   const nodes = eventLog.lanes.filter((lane) => rows.some(([, clock]) => clock?.[lane] !== undefined));
   return {
-    title: "Vector clock",
+    title: clockWords.node.title,
     columns: nodes.map((each) => ({ node: each })),
     rows: rows.map(([role, clock]) => ({
       role,

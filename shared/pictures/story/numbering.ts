@@ -3,6 +3,7 @@
  * marks that it draws, except at a restart and where a node has lost its clock: there it shows the node's own counter.
  */
 import type { VectorClock } from "../../clock/vector-clock.ts";
+import { clockWords } from "../../trace/diagram/names.ts";
 import { loadsClock } from "../../trace/faults/restarts.ts";
 import type { NodeId } from "../../ids.ts";
 import { detailOf } from "../../events/typed.ts";
@@ -40,8 +41,13 @@ export function clockInUse({ eventClock }: Story, selected: readonly Mark[]): Ev
   return selected.every(({ diagramClock }) => diagramClock !== undefined) ? eventClock : "node";
 }
 
-export function clockOfMark(story: Story, mark: Mark): { name: EventClock | null; clock: VectorClock } {
-  const name = clockInUse(story, [mark]);
+/** `selected`: the marks that it is compared with. */
+export function clockOfMark(
+  story: Story,
+  mark: Mark,
+  selected: readonly Mark[] = [],
+): { name: EventClock | null; clock: VectorClock } {
+  const name = clockInUse(story, [mark, ...selected]);
   return {
     name,
     clock: name === null ? mark.clock : name === "diagram" ? mark.diagramClock! : (mark.lead.clock ?? {}),
@@ -71,11 +77,11 @@ export function shownClock(
   mark: Mark,
 ): { text: string; isOwn: boolean } {
   if (showsOwnCounters(story, selected)) return { text: `clock = ${ownCounter(mark)}`, isOwn: true };
-  const [{ name, clock }, nodes] = [clockOfMark(story, mark), clockNodes(story)];
+  const [{ name, clock }, nodes] = [clockOfMark(story, mark, selected), clockNodes(story)];
   if (name === null) return { text: `⟨${nodes.map((node) => clock[node] ?? 0).join(",")}⟩`, isOwn: false };
   // Among diagram clocks, a node's clock says what it is.
   return {
-    text: `${name === story.eventClock ? "" : "node’s clock "}${eventClockText(clock, nodes)}`,
+    text: `${name === story.eventClock ? "" : `${clockWords.node.name} `}${eventClockText(clock, nodes)}`,
     isOwn: false,
   };
 }

@@ -8,6 +8,7 @@ import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import type { NamedKey } from "../../trace/search/subject.ts";
+import type { EventClock } from "../../trace/diagram/names.ts";
 import type { Point } from "../drawing/shapes.ts";
 import type { NodeTone, ValueTone } from "./tones.ts";
 
@@ -282,8 +283,7 @@ export interface Look {
 /** The numbers that a story shows unasked: those of each version, or the vector clock of each mark. */
 export type ShownClocks = "versions" | "events";
 
-/** The clock that counts the story of all the user's keys, or the one that the node stores. */
-export type EventClock = "diagram" | "node";
+export type { EventClock };
 
 export interface Story {
   /** The key whose values the lanes show. Of several, the subject's. */

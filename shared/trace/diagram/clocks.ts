@@ -162,7 +162,8 @@ class Stretches {
     const index = this.#indexAt(at);
     if (index === -1) return null;
     const [end, stretch] = [this.#count(index), this.#all[index]!];
-    if (at >= (end.lanes.get(node)?.unknownFrom ?? Infinity)) return null;
+    const { unknownFrom } = end.lanes.get(node) ?? {};
+    if (unknownFrom !== undefined && at >= unknownFrom) return null;
     const own = stretch.steps.findLast(({ step: { first } }) => first.node === node && first.at <= at);
     const { clock = {} } = own?.step ?? stretch.start.lanes.get(node) ?? {};
     return clock;

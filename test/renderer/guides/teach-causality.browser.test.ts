@@ -57,8 +57,11 @@ async function showConcurrentWrites(): Promise<void> {
 async function readTheClocks(): Promise<void> {
   const { page } = real;
   await page.keyboard.press("Escape");
-  await page.getByRole("radio", { name: "events", exact: true }).click();
+  await page.getByRole("radio", { name: "diagram clock", exact: true }).click();
   await labelOf(page, "⟨1,0,0,0,0⟩").waitFor();
+  await page.keyboard.press("t");
+  await page.getByRole("radio", { name: "node's clock", exact: true, checked: true }).waitFor();
+  await page.keyboard.press("t");
   await page.getByRole("radio", { name: "versions", exact: true }).click();
   await labelOf(page, "{node-1: 2}").first().waitFor();
   await writeOf(page, "milk").click();

@@ -87,7 +87,7 @@ describe("a node's storage in the window", () => {
     await choose("node-2");
     await chosen("cart = milk write from node-1").waitFor();
     await part("Its data").getByRole("row", { name: "cart milk eggs" }).waitFor();
-    await part("Its stored vector clock")
+    await part("Node's clock, as stored")
       .getByRole("row", { name: /^at record/ })
       .waitFor();
     await storage().getByRole("button", { name: "cart = eggs write from node-1; replaces milk" }).click();

@@ -180,7 +180,7 @@ describe("the diagram in a browser", () => {
     await page.mouse.move(middle, laneY(node));
     const tooltip = page.locator("[role=tooltip]");
     await tooltip.waitFor();
-    await expect.poll(() => tooltip.textContent()).toMatch(/received REPLICATE.*clock.*node’s own/s);
+    await expect.poll(() => tooltip.textContent()).toMatch(/received REPLICATE.*clock.*node's clock/s);
     await page.mouse.move(left + 3, laneY("node-1") + 30);
     await tooltip.waitFor({ state: "detached" });
     await page.close();

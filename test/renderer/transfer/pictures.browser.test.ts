@@ -136,6 +136,7 @@ describe("of a live cluster", () => {
       "key cart",
       "write eggs",
       "⟨1,0,0,0,2⟩",
+      "is the diagram clock",
       "partition",
     ]);
   });
@@ -143,7 +144,11 @@ describe("of a live cluster", () => {
   it.each(["messages", "everything"] as const)("the level %s has its light cone", async (detail) => {
     await writeOf(real.page, "milk").click();
     await real.showDetail(detail);
-    await expectSaved(detail, "the timeline", pictureOf(real.page), ["node-5", "Right area: future"]);
+    await expectSaved(detail, "the timeline", pictureOf(real.page), [
+      "node-5",
+      "Right area: future",
+      "The cones follow the true order",
+    ]);
   });
 
   it.each([

@@ -2,6 +2,7 @@
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { borrowBrowser, type BorrowedBrowser } from "../../shared-browser.ts";
+import { ClockWatch } from "./clock-rule.ts";
 import { controlsOf } from "./controls.ts";
 import { judgeScreen, ProgressWatch } from "./screen-rules.ts";
 import { User } from "./user.ts";
@@ -88,4 +89,28 @@ it("finds progress that stands still, but not progress that moves", async () => 
   };
   expect([await judgeAt(0.1), await judgeAt(0.2)]).toEqual([[], []]);
   expect(await judgeAt(0.2)).toEqual([{ rule: "progress", what: "“Export” does not finish" }]);
+});
+
+const table = (clock: string, ...entries: number[]) =>
+  `<section data-clock="${clock}"><table><tr data-event="7"><th>write<td>${entries.join("<td>")}</table></section>`;
+const label = (text: string) =>
+  `<div data-clock="diagram"><svg><text data-target='{"kind":"event","id":7}'>${text}</text></svg></div>`;
+
+it("finds an event whose diagram clock changes, in the inspector or in the story", async () => {
+  const watch = new ClockWatch();
+  const judge = async (html: string, at = 5) => {
+    const hook = `window.__lightcone = { events: () => [{ id: 7, node: "node-1", name: "request", at: ${at} }] }`;
+    await page.setContent(`${html}<script>${hook}</script>`);
+    return (await watch.judge(page)).map(({ rule, what }) => `${rule}: ${what}`);
+  };
+  expect(await judge(table("diagram", 2, 0, 1) + label("write ⟨2,0,1⟩"))).toEqual([]);
+  // The node's clock, a node that has joined since, and an event of another session.
+  expect(await judge(table("node", 90, 80, 70) + label("node's clock ⟨9,8,7⟩") + label("⟨2,0,1,0⟩"))).toEqual(
+    [],
+  );
+  expect(await judge(table("diagram", 4, 0, 1), 6)).toEqual([]);
+  expect(await judge(table("diagram", 3, 0, 1))).toEqual([
+    "clock: “request” at node-1 had the diagram clock ⟨2,0,1⟩, and now has ⟨3,0,1⟩",
+  ]);
+  expect(await judge(label("⟨2,1,0⟩"))).toHaveLength(1);
 });

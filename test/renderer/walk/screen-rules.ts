@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { misfitsOfAnyContent } from "../shell/misfits.ts";
 import type { Control } from "./controls.ts";
 
-export type Rule = "error" | "text" | "layout" | "dialog" | "progress" | "consent" | "outline";
+export type Rule = "error" | "text" | "layout" | "dialog" | "progress" | "consent" | "outline" | "clock";
 
 export interface Finding {
   readonly rule: Rule;

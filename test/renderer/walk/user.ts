@@ -37,7 +37,18 @@ const values = [
   "x".repeat(300),
   "a long value ".repeat(20),
 ];
-const searches = ["", "show", "theme", "detail", "node", "without its clock", "snapshot", "disk", "export"];
+const searches = [
+  "",
+  "show",
+  "theme",
+  "detail",
+  "clocks",
+  "node",
+  "without its clock",
+  "snapshot",
+  "disk",
+  "export",
+];
 
 const topDialog = "dialog[open] >> nth=-1";
 

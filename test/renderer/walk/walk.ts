@@ -1,7 +1,7 @@
 /**
  * A random walk through the window, in a real browser and on real nodes. After each action it applies the rules of
- * ./screen-rules.ts and ./lab-rules.ts. The seed decides the cluster, the window's size and theme, and the user's choices.
- * Real nodes differ in timing, so two walks with one seed can part.
+ * ./screen-rules.ts, ./clock-rule.ts and ./lab-rules.ts. The seed decides the cluster, the window's size and theme, and
+ * the user's choices. Real nodes differ in timing, so two walks with one seed can part.
  *
  * `npm run walk -- --minutes 60` tries new seeds, and `npm run walk -- --seed 7` repeats one. A new screen needs nothing
  * here if it can be reached by controls with names. A new rule needs a test in which it fails.
@@ -21,6 +21,7 @@ import { RunningLab } from "../../main/lab/running-lab.ts";
 import { TestCluster } from "../../main/worker/cluster.ts";
 import { borrowBrowser } from "../../shared-browser.ts";
 import { liveSign } from "../shell/ways.ts";
+import { ClockWatch } from "./clock-rule.ts";
 import { controlsOf } from "./controls.ts";
 import { GuardedLab } from "./guarded-lab.ts";
 import { judgeConsent, judgeOutline } from "./lab-rules.ts";
@@ -142,6 +143,7 @@ export async function walk(
 
   const user = new User(page, seed, address);
   const progress = new ProgressWatch(patienceMs);
+  const clocks = new ClockWatch();
   const actions = [`seed ${seed}: ${JSON.stringify(cluster)} at ${width}×${height}, theme ${theme}`];
   const failures = new Map<string, Failure>();
   const note = async (findings: readonly Finding[]) => {
@@ -189,6 +191,7 @@ export async function walk(
       ...action.findings,
       ...findings,
       ...(await progress.judge(page)),
+      ...(await clocks.judge(page)),
       ...consent,
       ...(await outlineFindings()),
     ]);

@@ -5,7 +5,7 @@ import { lineAt, linesOf } from "../../../renderer/outline/lines.ts";
 import { type Scene, sceneOf } from "../../../renderer/timeline/story/scene.ts";
 import { noAnnotations } from "../../../shared/contract/annotations.ts";
 import { drawFrom } from "../../../shared/draw.ts";
-import { describePair } from "../../../shared/explain/causes/pair.ts";
+import { compareByClock } from "../../../shared/explain/causes/event-clocks.ts";
 import { questionsAbout } from "../../../shared/explain/causes/questions.ts";
 import { explainRow } from "../../../shared/explain/causes/rows.ts";
 import { Inquiry } from "../../../shared/explain/explanation.ts";
@@ -45,7 +45,7 @@ async function played(...acts: readonly Act[]) {
   return { eventLog, causality, inquiry: new Inquiry(eventLog, causality), rows: outlineOf(eventLog).rows };
 }
 
-test("two bars are compared by their arrivals, and what gossip orders is not called concurrent", async () => {
+test("two bars are compared by their arrivals, and what gossip orders is concurrent only in the diagram", async () => {
   const { eventLog, causality, rows } = await played(put("node-1", "A1"), put("node-4", "B2"));
   const { story, given } = pictureOfRow(eventLog, {
     ...rows[1]!,
@@ -54,9 +54,11 @@ test("two bars are compared by their arrivals, and what gossip orders is not cal
   const [a, b] = story.bars.map(({ answered, text }) => ({ event: answered!.lead, name: text }));
   const { anchor, selection } = compared(eventLog, a!.event.id, b!.event.id);
   expect([anchor, selection.id]).toEqual(story.bars.map(({ asked }) => asked.lead.id));
-  expect(describePair(eventLog, causality, [a!, b!], "concurrent", null).title).toMatch(/^Ordered/);
+  expect(compareByClock(eventLog, causality, [a!, b!], "diagram", null).caveat).toMatch(
+    /before .* through gossip/,
+  );
   const selected = [a!.event.id, b!.event.id];
-  expect(wordsOf(sceneOf({ ...given, selected, isOrdered: true }))).toContain("ordered by other messages");
+  expect(wordsOf(sceneOf({ ...given, selected, isOrdered: true }))).toContain("concurrent in the diagram");
 });
 
 const losing: readonly Act[] = [

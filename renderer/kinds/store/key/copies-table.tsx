@@ -26,6 +26,7 @@ export function CopiesTable(props: {
   readonly keyName: string;
   readonly copies: KeyCopies;
   readonly owners: readonly NodeId[];
+  readonly strategy: string;
 }) {
   const { copies, owners } = props;
   const place = (node: NodeId) => (owners.includes(node) ? owners.indexOf(node) : owners.length);
@@ -50,6 +51,7 @@ function Row(props: {
   readonly copy: Copy;
   readonly copies: KeyCopies;
   readonly owners: readonly NodeId[];
+  readonly strategy: string;
 }) {
   const { model, copy, copies, owners } = props;
   const { node, versions } = copy;
@@ -75,7 +77,12 @@ function Row(props: {
           {versions.map(({ dot, at, event }) => (
             <li key={dot}>
               <VersionChip dot={dot} write={contentOf(copies, dot)} onClick={() => selectEvent(event)} />
-              <Numbers keyName={props.keyName} dot={dot} stored={copies.writes.get(dot)?.stored ?? event} />
+              <Numbers
+                keyName={props.keyName}
+                strategy={props.strategy}
+                dot={dot}
+                stored={copies.writes.get(dot)?.stored ?? event}
+              />
               <span className={styles["when"]}>
                 {copies.writes.has(dot) ? `${agoText(model.at - at)} ago` : "age not known"}
               </span>
@@ -91,11 +98,19 @@ function Row(props: {
 }
 
 /** What replicas compare: the stamp of the event `stored`, or else a version vector. */
-function Numbers(props: { readonly keyName: string; readonly dot: string; readonly stored: number }) {
-  const { keyName, dot, stored } = props;
+function Numbers(props: {
+  readonly keyName: string;
+  readonly strategy: string;
+  readonly dot: string;
+  readonly stored: number;
+}) {
+  const { keyName, strategy, dot, stored } = props;
+  const name = !useFeature("dots") ? "tag" : strategy === "last-write-wins" ? "timestamp" : "version vector";
   const text = useLab(({ eventLog, cursor }) => {
     const stamp = stampStored(eventLog.event(stored));
-    return stamp === null ? numbersAt(eventLog, asKey(keyName), cursor)(dot) : `timestamp ${stamp}`;
+    if (stamp !== null) return `timestamp ${stamp}`;
+    const numbers = numbersAt(eventLog, asKey(keyName), cursor)(dot);
+    return numbers && `${name} ${numbers}`;
   });
   return text !== null && <span className={styles["when"]}>{text}</span>;
 }
@@ -107,6 +122,7 @@ function VersionChip(props: {
 }) {
   const { dot, write } = props;
   const isTombstone = write?.op === "delete";
+  const hasDots = useFeature("dots");
   return (
     <button
       type="button"
@@ -116,8 +132,8 @@ function VersionChip(props: {
     >
       <Sign op={isTombstone ? "delete" : "put"} plain />
       <span className={styles["value"]}>{contentText(write)}</span>
-      <code>
-        <DotLabels dots={[dot]} />
+      <code title={hasDots ? "The writer, and its own entry in the node's clock at this write" : undefined}>
+        {hasDots ? "dot" : "version"} <DotLabels dots={[dot]} />
       </code>
     </button>
   );

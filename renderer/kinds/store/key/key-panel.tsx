@@ -95,7 +95,7 @@ function Replicas({ model, keyName }: { readonly model: SessionModel; readonly k
             {strategy.replaceAll("-", " ")}.
           </p>
         )}
-        <CopiesTable model={model} keyName={keyName} copies={copies} owners={owners} />
+        <CopiesTable model={model} keyName={keyName} copies={copies} owners={owners} strategy={strategy} />
         <Hints model={model} copies={copies} />
       </div>
       {(concurrent.length > 1 || copies.losses.length > 0) && (

@@ -71,7 +71,9 @@ function drawTie(sheet: Sheet, first: Mark, last: Mark): void {
           : sheet.story.look.ordersByBytes
             ? "neither could have known"
             : sheet.focus.isOrdered === true
-              ? "ordered by other messages"
+              ? sheet.story.eventClock === undefined
+                ? "ordered by other messages"
+                : "concurrent in the diagram"
               : "concurrent",
         fill: "text",
         font: sheet.font(1.15, 650),

@@ -139,7 +139,7 @@ it("shows version vectors, the clock of every mark, or neither", async () => {
   await real.command("Clocks: show the vector clock of each event");
   await expect.poll(numbers).toContain("⟨1,0,0,0,0⟩");
   expect((await numbers()).filter((text) => text.startsWith("{"))).toEqual([]);
-  await choose("off");
+  await choose("none");
   await expect.poll(numbers).toEqual([]);
   await choose("versions");
 });
@@ -167,8 +167,9 @@ it("shows the perspective of one node at each level, until Escape or the badge e
   const isDimmed = async (value: string) => (await writeOf(page, value).getAttribute("opacity")) !== null;
   await labelOf(page, "node-5").click({ button: "right" });
   await page.getByRole("menuitemcheckbox", { name: "As seen by node-5" }).click();
-  await expect.poll(() => bar("node-5").textContent()).toMatch(/vector clock: ⟨1,0,0,0,\d⟩cart: eggs/);
-  await bar("node-5").getByText("because gossip reaches every node").waitFor();
+  // It has heard nothing of milk. Its hint for node-2 may have reached node-4 by now.
+  await expect.poll(() => bar("node-5").textContent()).toMatch(/diagram clock: ⟨1,0,0,[01],\d⟩cart: eggs/);
+  await bar("node-5").getByText("by the diagram clock").waitFor();
   await real.panel("cluster").getByText("Beliefs of node-5").waitFor();
   expect([await isDimmed("milk"), await isDimmed("eggs")]).toEqual([true, false]);
   const axe = new Axe(real);
@@ -176,7 +177,7 @@ it("shows the perspective of one node at each level, until Escape or the badge e
   expect(axe.found).toEqual([]);
   await real.showDetail("messages");
   await bar("node-5")
-    .getByText(/^⟨[1-9][\d,]+⟩$/)
+    .getByText(/^node's clock: ⟨[1-9][\d,]+⟩$/)
     .waitFor();
   await real.showDetail("story");
   await page.keyboard.press("Escape");

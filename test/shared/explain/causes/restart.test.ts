@@ -133,7 +133,7 @@ it("why and the exports give the account of the row", async () => {
     ),
   ).toEqual([]);
   expect(stageLines(stages!).join("\n")).toMatch(
-    /^2\. Restored its vector clock\n.*\n +Vector clock +node-1 +node-2/m,
+    /^2\. Restored its vector clock\n.*\n +Node's clock +node-1 +node-2/m,
   );
   const episodes = episodesIn({ eventLog, causality }, []);
   const { id } = episodes.all.find(({ title }) => title === "node-2 restarted")!;
