@@ -226,7 +226,7 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
       keywords: "lose vector clock restart",
       ask: {
         title: `${begin} ${node} without its clock?`,
-        text: `Its vector clock is deleted and its data stays, so it will reuse event counters. This cannot be undone.`,
+        text: "The node's clock is deleted, and starts again at 1. Its data stays. This cannot be undone.",
         confirm: `${begin} without the clock`,
       },
       problem: status === "starting" ? `${node} is starting already.` : null,

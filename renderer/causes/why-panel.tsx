@@ -18,6 +18,7 @@ import { WholeNames } from "../base/ui/whole-names.tsx";
 import { useExplained } from "./asking.ts";
 import styles from "./causes.module.css";
 import { SessionProof } from "./proof-panel.tsx";
+import { labelledTable } from "../../shared/trace/keys/actor-labels.ts";
 import { comparisonLines } from "../../shared/report/compared-lines.ts";
 import { stageLines } from "../../shared/report/stage-lines.ts";
 import { Stages } from "./stages.tsx";
@@ -115,7 +116,7 @@ async function copy(explanation: Explanation): Promise<void> {
     list === undefined
       ? [
           ...(stages ? stageLines(stages) : [answer]),
-          ...(comparison ? comparisonLines(comparison) : [""]),
+          ...(comparison ? comparisonLines(labelledTable(eventLog, comparison)) : [""]),
           ...lines,
         ]
       : explanationLines(explanation);

@@ -31,6 +31,8 @@ import { ComparisonView } from "../compare/comparison-view.tsx";
 import { ExperimentView } from "../compare/experiment-view.tsx";
 import { experimentCommands, useExperimenting } from "../compare/experimenting.ts";
 import { slideCommands } from "../slides/commands.ts";
+import { LessonPlayer } from "../base/lesson-link.tsx";
+import { playLessons } from "../slides/open.ts";
 import { Player } from "../slides/player.tsx";
 import { watchPresenting } from "../slides/present.ts";
 import { TransferMenu } from "../transfer/transfer-menu.tsx";
@@ -144,7 +146,9 @@ export function Shell() {
             <div className={styles["places"]} inert={isOnSlides}>
               <TopBar />
               <Banners />
-              <Places />
+              <LessonPlayer value={playLessons}>
+                <Places />
+              </LessonPlayer>
             </div>
           )
         )}

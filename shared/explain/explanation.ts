@@ -45,6 +45,8 @@ export interface Stage {
   readonly title: string;
   readonly text: string;
   readonly table?: Compared;
+  /** A lesson that the window links to. */
+  readonly lesson?: { readonly id: string; readonly title: string };
   /** It went wrong, or has not ended. */
   readonly isTrouble: boolean;
 }

@@ -65,6 +65,8 @@ export interface TraceReader {
   sentence(event: RecordedEvent, eventLog: EventLog): string | null;
   /** For an event of the lab. Null when the general sentence is right. */
   readonly labSentence?: (event: RecordedEvent, eventLog: EventLog) => string | null;
+  /** What the causal session of a request requires of its key: "needs {node-1: 2}". */
+  readonly sessionOf?: (eventLog: EventLog, request: RecordedEvent) => string | null;
   /** The name that a message has in pictures, if its sender has chosen one. */
   readonly chosenName?: (event: RecordedEvent) => string | undefined;
   /**

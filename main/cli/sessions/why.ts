@@ -36,6 +36,7 @@ import { sessionPath } from "./session-path.ts";
 import { explainerOf } from "../../../shared/kinds/questions.ts";
 import { claiming, remark } from "../../../shared/explain/claims/sentence.ts";
 import { stageLines } from "../../../shared/report/stage-lines.ts";
+import { labelledTable } from "../../../shared/trace/keys/actor-labels.ts";
 import { comparisonLines } from "../../../shared/report/compared-lines.ts";
 
 interface WhyFlags {
@@ -206,5 +207,6 @@ function linesOf(eventLog: EventLog, explanation: Explanation): string[] {
     return [question, ...explanationLines(explanation, terminalColumns()), ""];
   const chain = sentences.map(({ words, events }) => `${idAndTime(eventLog, events.at(-1))}  ${words}`);
   const account = explanation.stages ? stageLines(explanation.stages) : [explanation.answer];
-  return [question, ...account, ...comparisonLines(explanation.comparison), ...chain, ""];
+  const comparison = explanation.comparison && labelledTable(eventLog, explanation.comparison);
+  return [question, ...account, ...comparisonLines(comparison), ...chain, ""];
 }

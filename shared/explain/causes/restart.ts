@@ -9,6 +9,7 @@ import { duration } from "../../text/time.ts";
 import type { Compared } from "../../trace/decisions/decision.ts";
 import { clockWords } from "../../trace/diagram/names.ts";
 import type { EventLog } from "../../trace/event-log.ts";
+import { hasDiagramClock } from "../../trace/diagram/clocks.ts";
 import { exitOf } from "../../trace/faults/processes.ts";
 import {
   hasRepairedClock,
@@ -213,6 +214,7 @@ function clockStage(eventLog: EventLog, restart: Restart): DraftStage {
         ? [remark(`It had reached ${withCommas(highest)}, so it reuses timestamps ${untilRaised}.`)]
         : [];
     const sentences = [reporting(`${why}, so its own entry starts again at 1.`, start), ...reuse];
+    if (hasDiagramClock(eventLog)) sentences.push(remark("The diagram clock counts on."));
     return { title: "Lost its vector clock", isTrouble: true, sentences, table };
   }
   const { clockRepair } = detailOf(recovered, "recovered");

@@ -12,6 +12,7 @@ import type { Source } from "./source.ts";
 import { wholeSpanOf } from "../../explain/episodes/groups.ts";
 import { stepsOf } from "../../trace/demonstration/steps.ts";
 import { conditionRemarks, conditionsIn } from "../../trace/conditions.ts";
+import { labelledTable } from "../../trace/keys/actor-labels.ts";
 import { comparedRemarks } from "../../report/compared-lines.ts";
 
 /** Throws LabError unless episodes can be chosen together with this format and part. */
@@ -36,7 +37,9 @@ export function sourceOfEpisode(episodes: Episodes, warn: Source["warn"], ids = 
     remarks: [
       ...paragraphs,
       ...stageRemarks(stages),
-      ...(comparison === undefined ? [] : [...comparedRemarks(comparison), comparison.conclusion]),
+      ...(comparison === undefined
+        ? []
+        : [...comparedRemarks(labelledTable(episodes.inquiry.eventLog, comparison)), comparison.conclusion]),
       ...episode.notes.map(({ text }) => `Note: ${text}`),
       ...conditionRemarks(conditionsIn(episodes.inquiry.eventLog, wholeSpanOf(episode))),
     ],

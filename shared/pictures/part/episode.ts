@@ -16,6 +16,7 @@ import { fieldOf, isLab } from "../../events/typed.ts";
 import { choose } from "../story/choose.ts";
 import { type Chosen, type Scope, withOtherEnds } from "../story/chosen.ts";
 import { withFollowed } from "../story/followed.ts";
+import { withGossip } from "../story/gossip.ts";
 import { busyNodes } from "../story/picture/rows.ts";
 import { scopeOf, shownRow } from "../story/scope.ts";
 import type { Story } from "../story/types.ts";
@@ -75,7 +76,7 @@ function chosenIn(eventLog: EventLog, scope: Scope, span: TimeSpan): Chosen {
         at >= span.from && type === "receive" && key !== undefined && all.keys.includes(key),
     )
     .flatMap(({ message }) => eventLog.send(message!) ?? []);
-  const from = Math.min(span.from, ...sends.map(({ at }) => at));
+  const { from } = withGossip(eventLog, all.events, Math.min(span.from, ...sends.map(({ at }) => at)));
   return { ...all, from, events: all.events.filter(({ at }) => at >= from) };
 }
 
@@ -139,8 +140,9 @@ export function episodeSource(
   const example = shownRow(eventLog, episode.example);
   const { named, whole } = chooseFor(eventLog, example, account, eventsMax);
   const { from, to } = whole;
-  const events = thinned(eventLog, whole.events, named, example, eventsMax);
-  const kept = new Set(events);
+  const few = thinned(eventLog, whole.events, named, example, eventsMax);
+  const kept = new Set([...few, ...withGossip(eventLog, few, from).gossip]);
+  const events = whole.events.filter((event) => kept.has(event));
   const dropped = whole.events.length - events.length;
   const chosen: Chosen = {
     ...whole,

@@ -97,6 +97,7 @@ export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
     hasLater: false,
     hides: (event) => event.node !== labLane && isOutside(event),
     countsHeld: true,
+    showsGossip: true,
     ...(usual.barRoom && { barRoom: usual.barRoom }),
     newFrom: coloursAll ? (eventLog.all[0] ?? null) : null,
   };
@@ -159,7 +160,12 @@ export const keysOf = (events: readonly RecordedEvent[]): Key[] => [
 function eventsToDraw(source: StorySource, wanted: readonly RecordedEvent[]) {
   const { eventLog, part = {} } = source;
   const ofNodes = wanted.filter(({ node }) => node !== labLane);
-  const usual = choose(eventLog, { keys: keysOf(ofNodes), isWhole: true, showsMajorities: true });
+  const usual = choose(eventLog, {
+    keys: keysOf(ofNodes),
+    isWhole: true,
+    showsMajorities: true,
+    showsGossip: true,
+  });
   const shown = new Set(usual.events);
   const own = ofNodes.filter((event) => shown.has(event));
   const isPicked = picksEvents(part);

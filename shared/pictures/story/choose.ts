@@ -17,6 +17,7 @@ import { tracesOf } from "../../trace/imported/traces.ts";
 import { detailOf } from "../../events/typed.ts";
 import { handledEvents, recordedWaiting } from "./by-hand.ts";
 import { type Chosen, type Plot, type Scope, scopesByKey, type Take, withOtherEnds } from "./chosen.ts";
+import { withGossip } from "./gossip.ts";
 import { isForeign } from "../../trace/steps.ts";
 
 /** So many events of each kind are chosen on either side of the moment: a few screens. */
@@ -119,17 +120,29 @@ export function choose(eventLog: EventLog, scope: Scope): Chosen {
   const asked = pointedAt.flatMap((event) => withOtherEnds(eventLog, event));
   const waits = new Set(waiting.map(({ messageId }) => messageId));
   const waitingSince = handled.filter(({ message }) => waits.has(message!)).map(({ at }) => at);
-  const from = Math.max(
+  // A selection may make a story begin earlier, but never later.
+  const beginning = Math.min(
+    since,
+    ...waitingSince,
+    ...asked.map(({ at }) => at),
+    beginningOf(eventLog, main) ?? span?.from ?? -Infinity,
+  );
+  const { from, gossip } = withGossip(
+    eventLog,
+    scope.showsGossip === true ? [...context, ...asked].filter(({ at }) => at <= bounds.to) : [],
+    Math.max(bounds.from, beginning),
     bounds.from,
-    Math.min(since, ...waitingSince, beginningOf(eventLog, [...main, ...asked]) ?? span?.from ?? -Infinity),
   );
   const shown = all.filter((band) => band.from <= bounds.to && (band.to ?? Number.POSITIVE_INFINITY) >= from);
   // A sketch records no first starts, so its restarts have no bands.
   const starts = isSketched(eventLog)
     ? eventLog.all.filter(({ name }) => name === "start")
     : shown.flatMap((band) => (band.kind === "restart" ? (eventLog.event(band.event) ?? []) : []));
-  const events = [...new Set([...main, ...context, ...handled, ...starts, ...joinsOf(eventLog), ...asked])]
-    .filter(({ at, node, type }) => at >= from && at <= bounds.to && node !== labLane && type !== "lost")
+  const events = [
+    ...new Set([...main, ...context, ...handled, ...starts, ...joinsOf(eventLog), ...asked, ...gossip]),
+  ]
+    .filter((event) => event.at >= from || gossip.has(event))
+    .filter(({ at, node, type }) => at <= bounds.to && node !== labLane && type !== "lost")
     .filter((event) => !isRestated(event) || asked.includes(event))
     .sort(timeOrder);
   const { to, hasEarlier, hasLater } = bounds;
@@ -139,6 +152,7 @@ export function choose(eventLog: EventLog, scope: Scope): Chosen {
     isStrong,
     followed: scope.followed,
     isThorough: scope.isThorough,
+    showsGossip: scope.showsGossip,
     showsOrders: span !== null,
     events,
     asked: new Set(asked.map(({ id }) => id)),

@@ -36,6 +36,8 @@ export interface Scope {
   readonly showsMajorities?: boolean;
   /** Draws each hint, and what began each election. A slide has no room for them. */
   readonly isThorough?: boolean;
+  /** Draws the message that changed a suspicion, or says why the node changed it by itself. */
+  readonly showsGossip?: boolean;
   /** Leaves out the rounds that an algorithm only repeats, and the like of programs. */
   readonly thinsRepeats?: boolean;
   /** Chooses from the whole session, and not only a few screens around one moment. */
@@ -55,6 +57,7 @@ export interface Chosen {
   readonly isStrong?: boolean | undefined;
   readonly followed?: readonly FollowedKey[] | undefined;
   readonly isThorough?: boolean | undefined;
+  readonly showsGossip?: boolean | undefined;
   readonly waiting?: readonly Waiting[] | undefined;
   readonly clocks?: ShownClocks | undefined;
   /** See counted.ts. `counted` has the counted steps of all keys, by the ids of their first events. */

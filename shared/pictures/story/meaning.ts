@@ -59,7 +59,8 @@ export function plainMeaning(eventLog: EventLog, step: NodeStep, values: Values,
   const stored = own.findLast((event) => event.name !== "discarded" && values.at(event) !== null);
   const said = own.find(({ name }) => name === "start") ?? own.findLast((event) => labelOf(event) !== null);
   const pointedAt = own.find(({ id }) => chosen.asked.has(id));
-  const note = said?.name === "start" && chosen.isThorough === true ? restartNote(eventLog, said) : "";
+  const note =
+    said?.name === "start" && chosen.isThorough === true ? restartNote(eventLog, said, chosen) : "";
   return {
     lead: own.find(isReply) ?? said ?? stored ?? pointedAt ?? first,
     kind: kinds[said?.name ?? ""] ?? "step",

@@ -7,9 +7,11 @@ import type { EventLog } from "../../trace/event-log.ts";
 import { hasRepairedClock } from "../../trace/faults/restarts.ts";
 import { isSketched } from "../../trace/imported/sketched.ts";
 import { holdingsOf } from "../../trace/search/subjects.ts";
+import type { Chosen } from "./chosen.ts";
 import { emptyStartLabel } from "./down-faults.ts";
 
-const clockWords = { restored: "vector clock restored", lost: "vector clock lost", new: "new vector clock" };
+const startsAgain = "node's clock starts again at 1";
+const clockWords = { restored: "vector clock restored", lost: startsAgain, new: startsAgain };
 
 export const recoveredAfter = (eventLog: EventLog, start: RecordedEvent): RecordedEvent | undefined =>
   holdingsOf(eventLog).findLast(
@@ -28,11 +30,18 @@ function describeData(eventLog: EventLog, start: RecordedEvent): string | undefi
 }
 
 /** Empty when nothing is known. */
-export function restartNote(eventLog: EventLog, start: RecordedEvent): string {
+export function restartNote(
+  eventLog: EventLog,
+  start: RecordedEvent,
+  { clocks, eventClock }: Pick<Chosen, "clocks" | "eventClock"> = {},
+): string {
   if (isSketched(eventLog) || !readerOf(eventLog).reportsItself) return "";
   const { clock } = detailOf(start, "start");
   const words = hasRepairedClock(recoveredAfter(eventLog, start))
     ? "vector clock repaired"
     : clock && clockWords[clock];
-  return [describeData(eventLog, start) ?? [], words ?? []].flat().join("\n");
+  const countsOn = words === startsAgain && clocks === "events" && eventClock === "diagram";
+  return [describeData(eventLog, start) ?? [], words ?? [], countsOn ? "diagram clock counts on" : []]
+    .flat()
+    .join("\n");
 }

@@ -20,6 +20,7 @@ export function scopeOf(eventLog: EventLog, { key, isStrong, request, span, down
     ...(span !== null && downtime !== undefined && { downtime }),
     showsMajorities: true,
     isThorough: true,
+    showsGossip: true,
     thinsRepeats: true,
   };
 }

@@ -34,6 +34,8 @@ export interface StoryStyle {
   tells(event: RecordedEvent): boolean;
   /** The events that explain the told ones, such as elections. */
   context?(eventLog: EventLog, search: Search, told: readonly RecordedEvent[]): readonly RecordedEvent[];
+  /** The gossip that caused these events, with both ends of each message. It may be older than they are. */
+  gossipCauses?(eventLog: EventLog, events: readonly RecordedEvent[]): readonly RecordedEvent[];
   /** The row with the subject and the marked events of its picture, where the whole session tells more than the outline. */
   shownRow?(eventLog: EventLog, row: OutlineRow, followed?: Subject): OutlineRow;
 

@@ -103,6 +103,8 @@ export interface Arrow extends Sent {
   readonly to: Mark;
   /** True when a cut has held it, on links that promise delivery. */
   readonly wasHeld?: true;
+  /** Present on gossip, which has a style of its own, and these words for its label. A slide uses neither. */
+  readonly gossip?: string;
   /** What it is to the spans at its ends. */
   readonly role?: "call" | "answer";
   /** Why an import drew it, although the file does not prove it. */

@@ -66,6 +66,7 @@ const incidental = new Set([
   "scenario",
   "messageId",
   "decided",
+  "stale",
 ]);
 /** By event: what only some runs record, such as those in a lab, or those of a later version. */
 const onlyInLab = new Map([

@@ -85,7 +85,7 @@ function localSentence(event: RecordedEvent, eventLog: EventLog): string {
     case "stop":
       return `${detail.failure ?? `${node} stopped gracefully.`} ${detail.voteWarning ?? ""}`.trim();
     case "request":
-      return `${shownClient(eventLog, event) ?? "A client"} asked ${node} to ${op} ${key ?? "a key"}${valueOf(event)}${coordinated(event)}.`;
+      return `${shownClient(eventLog, event) ?? "A client"} asked ${node} to ${op} ${key ?? "a key"}${valueOf(event)}${coordinated(event)}.${sessionNote(event, eventLog)}`;
     case "reply": {
       const values = valuesFound(event);
       if (values !== null)
@@ -123,8 +123,13 @@ function payloadSentence(message: RecordedEvent): string {
 
 function clockNote(clock: string | undefined): string {
   if (clock === "restored") return " with the clock it had stored";
-  if (clock === "lost") return " without its clock: it will reuse timestamps";
+  if (clock === "lost") return " without its clock, so the node's clock starts again at 1";
   return "";
+}
+
+function sessionNote(request: RecordedEvent, eventLog: EventLog): string {
+  const session = readerOf(eventLog).sessionOf?.(eventLog, request) ?? null;
+  return session === null ? "" : ` The client's causal session ${session}.`;
 }
 
 function coordinated(event: RecordedEvent): string {

@@ -47,7 +47,7 @@ describe("events in words", () => {
       "A now holds 2 concurrent versions of user:1.",
       "A responded to the client: put user:1 failed (quorum not met).",
       "A now believes B is suspect (incarnation 2).",
-      "A started without its clock: it will reuse timestamps.",
+      "A started without its clock, so the node's clock starts again at 1.",
       "The lab killed B (SIGKILL).",
       "The lab partitioned the network: A | B, C.",
       "The process of B ended with code 3, unexpectedly.",

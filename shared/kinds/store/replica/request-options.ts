@@ -73,8 +73,7 @@ function dataDetail(request: DataRequest): Detail | null {
     forward,
     wait: waitFor,
   });
-  const seen =
-    request.op === "get" || consistency !== "causal" ? [] : entriesText(contextSeen(session, request.key));
+  const seen = consistency === "causal" ? entriesText(contextSeen(session, request.key)) : [];
   const detail = {
     ...withoutAbsent({ client: request.client, queuedMs }),
     ...(Object.keys(options).length > 0 && { options }),

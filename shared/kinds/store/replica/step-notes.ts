@@ -28,6 +28,16 @@ const carriedKeysMax = 4;
 /** Most ignored keys that the event of one message lists. */
 const ignoredKeysMax = 16;
 
+/** The events that have the field `stale`. */
+const refusingEvents: ReadonlySet<string> = new Set([
+  "request",
+  "FORWARD",
+  "READ",
+  "READ_REPLY",
+  "reply",
+  "FORWARD_REPLY",
+]);
+
 const dotsOf = ({ versions }: KeyState): string[] => versions.map(({ dot }) => formatDot(dot));
 
 export class StepNotes implements LabNotes {
@@ -36,6 +46,7 @@ export class StepNotes implements LabNotes {
   #written: { readonly version: Version; readonly context: VectorClock } | null = null;
   readonly #ignored: Detail[] = [];
   readonly #quorums = new Map<RequestId | undefined, Detail>();
+  readonly #refusals = new Map<RequestId | undefined, Detail>();
 
   /** While `tracesOptions` is true, each stored version has its stamp, which the timeline then prints. */
   constructor(tracesOptions: () => boolean) {
@@ -64,6 +75,11 @@ export class StepNotes implements LabNotes {
       this.#ignored.push({ key, had: dotsOf(had), got: dotsOf(got) });
   }
 
+  refusedStale(request: RequestId, needs: VectorClock, has: KeyState): void {
+    const stale = { needs: entriesText(needs), has: entriesText(has.context), dots: dotsOf(has) };
+    this.#refusals.set(request, { stale });
+  }
+
   answered(request: RequestId, quorum: NotedFields): void {
     this.#quorums.set(request, { quorum });
   }
@@ -76,7 +92,7 @@ export class StepNotes implements LabNotes {
       if (detail !== null) sent.set(envelope.id, detail);
     }
     this.#written = null;
-    if (sent.size + this.#ignored.length + this.#quorums.size === 0) return output;
+    if (sent.size + this.#ignored.length + this.#quorums.size + this.#refusals.size === 0) return output;
     const ignored = this.#ignored.splice(0);
     const notesFor = ({ type, name, message, request }: Emitted): Detail | undefined => {
       if (type === "receive") return ignored.length > 0 ? { ignored } : undefined;
@@ -84,10 +100,19 @@ export class StepNotes implements LabNotes {
       if (name === "FORWARD_REPLY") return { ...sent.get(message), ...this.#quorums.get(request) };
       return type === "send" ? sent.get(message) : undefined;
     };
+    const refusalAt = new Map(
+      [...this.#refusals].map(([request, refusal]) => [
+        output.events.findLast((event) => event.request === request && refusingEvents.has(event.name)),
+        refusal,
+      ]),
+    );
     const events = output.events.map((event) => {
-      const notes = notesFor(event);
-      return notes === undefined ? event : { ...event, detail: { ...event.detail, ...notes } };
+      const [notes, refusal] = [notesFor(event), refusalAt.get(event)];
+      return (notes ?? refusal) === undefined
+        ? event
+        : { ...event, detail: { ...event.detail, ...notes, ...refusal } };
     });
+    this.#refusals.clear();
     this.#quorums.clear();
     return { ...output, events };
   }

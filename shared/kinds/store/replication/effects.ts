@@ -26,6 +26,8 @@ export interface LabNotes {
   stored(before: KeyState, version: Version, strategy: ConflictStrategy): NotedFields;
   /** The node has merged the state `got` of a message into its own. It is noted if that changes no version. */
   merged(key: Key, had: KeyState, got: KeyState, result: KeyState): void;
+  /** The causal session of a request `needs` writes that the coordinator's state of the key, `has`, lacks. */
+  refusedStale(request: RequestId, needs: VectorClock, has: KeyState): void;
   /** The coordinator answers this request now. */
   answered(request: RequestId, quorum: NotedFields): void;
 }

@@ -35,7 +35,7 @@ import {
 import { describeResyncs } from "./quorum.ts";
 import { isReachable, fallbacksLeft } from "./reach.ts";
 import { type Answer, repairAnswer } from "./read-repair.ts";
-import { sessionAllows } from "./session.ts";
+import { contextSeen, sessionAllows } from "./session.ts";
 import { keepsSiblings } from "./strategies/behaviours.ts";
 import type { Placement } from "./types.ts";
 
@@ -311,6 +311,7 @@ export class ReadPath {
       this.#early.delete(read);
       return true;
     }
+    noteStale(fx, read);
     if (read.askAt === null) {
       fx.rare.reached("a causal read came too early");
       this.#early.wait(read, fx.now);
@@ -360,6 +361,7 @@ export class ReadPath {
     const { needed, holdersNeeded, chosen, answers } = read;
     if (read.askAt !== null) {
       fx.rare.reached("a causal read given up");
+      noteStale(fx, read);
       const message =
         "No reachable replica has all writes that this session has seen: try again, or wait longer (at most the request timeout). If this continues while all replicas are up, the writes were lost or forgotten long ago: begin a new session.";
       answer(fx, read, failure(read, "not_yet", message));
@@ -390,6 +392,10 @@ export class ReadPath {
     if (this.#options.config.readRepair === "off" || fx.rare.buggify("read repair left out")) return;
     for (const each of read.answers) repairAnswer(fx, this.#options, read, each, read.state);
   }
+}
+
+function noteStale(fx: ReplicationEffects, { request: { id, key, session = {} }, state }: PendingRead): void {
+  fx.lab?.refusedStale(id, contextSeen(session, key), state);
 }
 
 /** True when nobody who was asked may still answer, fallbacks included. */

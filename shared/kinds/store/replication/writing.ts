@@ -65,6 +65,7 @@ export function writeVersion(
   }
   if (store.strategyOf(key) === "last-write-wins" && !descends(known.context, sessionContextOf(request))) {
     fx.rare.reached("a causal write that came too early");
+    fx.lab?.refusedStale(id, sessionContextOf(request), known);
     return { error: refusal("not_yet", tooEarly) };
   }
   const context = contextOf(request, known);

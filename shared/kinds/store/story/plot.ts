@@ -11,8 +11,10 @@ import { beginsStrong, requestOf } from "../../../trace/clients/requests.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../trace/search/subjects.ts";
 import { detailOf } from "../../../events/typed.ts";
 import { keyReports } from "../trace/diagram-rules.ts";
+import { changesSuspicion } from "../trace/belief-causes.ts";
 import { campaignOf, castVotes, isFollowing, stepsDown } from "./campaigns.ts";
 import { downtimeBeliefs } from "./downtime.ts";
+import { gossipEffects } from "./gossip.ts";
 import { awaitedMessages, winningVotes } from "./majorities.ts";
 
 const ofApplication: ReadonlySet<string> = new Set([
@@ -34,16 +36,11 @@ function isElection(event: RecordedEvent): boolean {
   return event.name === "VOTE" || role === "candidate" || role === "leader";
 }
 
-function isDoubt(event: RecordedEvent): boolean {
-  const { status, previous } = detailOf(event, "member");
-  return event.name === "refute" || [status, previous].some((is) => is === "suspect" || is === "dead");
-}
-
 const listsIn = memoise((eventLog: EventLog) => ({
   plot: listOf(eventLog, ({ name }) => isForeign(eventLog) || ofApplication.has(name)),
   elections: listOf(eventLog, isElection),
   followings: listOf(eventLog, isFollowing),
-  doubts: listOf(eventLog, isDoubt),
+  doubts: listOf(eventLog, changesSuspicion),
   snapshots: listOf(eventLog, (event) => detailOf(event, "raft-log").reason === "snapshot"),
 }));
 
@@ -66,7 +63,7 @@ function handoffBefore(eventLog: EventLog, delivered: RecordedEvent): RecordedEv
 
 export function storeContext(
   eventLog: EventLog,
-  { keys, isStrong, span, beliefs, downtime, take, showsMajorities, isThorough }: Search,
+  { keys, isStrong, span, beliefs, downtime, take, showsMajorities, isThorough, pointedAt }: Search,
   told: readonly RecordedEvent[],
 ): RecordedEvent[] {
   const { plot, elections, followings, doubts, snapshots } = listsIn(eventLog);
@@ -105,5 +102,7 @@ export function storeContext(
     ...(isStrong === true && keys.length > 0 ? take(snapshots()) : []),
     ...(hasBeliefs ? take(doubts()).filter(({ at }) => at >= brokenFrom) : []),
     ...(downtime === undefined ? [] : downtimeBeliefs(eventLog, downtime)),
+    // A mark that is drawn only because it is selected brings its effects.
+    ...(hasBeliefs || downtime !== undefined ? [] : gossipEffects(eventLog, pointedAt[0])),
   ];
 }

@@ -12,10 +12,12 @@ import { isReply } from "../../../trace/clients/requests.ts";
 import { fieldOf } from "../../../events/typed.ts";
 import { campaignLabel, voteLabel } from "./campaigns.ts";
 import { downtimeRow } from "./downtime.ts";
+import { gossipCauses, gossipLabel, withBeliefNote } from "./gossip.ts";
 import { withLoggedValues } from "./logged.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";
 import { isOfStrongKey, roleBands, strongValues } from "./raft.ts";
 import { raftStates } from "./states.ts";
+import { withVersionNote } from "./version-notes.ts";
 import { countedAnswers } from "./counted-answers.ts";
 
 function arrowOf(send: RecordedEvent, { from, to }: Ends, values: Values, key: string | null): Arrow {
@@ -55,9 +57,12 @@ export const storeStyle: StoryStyle = {
   plot: storePlot,
   tells: isTold,
   context: storeContext,
+  gossipCauses,
   shownRow: downtimeRow,
   meaning(eventLog, step, values, chosen) {
-    const meaning = plainStyle.meaning(eventLog, step, values, chosen);
+    const plain = plainStyle.meaning(eventLog, step, values, chosen);
+    const noted = chosen.isThorough === true ? withVersionNote(eventLog, plain, chosen) : plain;
+    const meaning = chosen.showsGossip === true ? withBeliefNote(eventLog, noted, chosen) : noted;
     const vote = voteLabel(eventLog, step.chosen);
     if (vote !== null) return { ...meaning, label: vote };
     return chosen.isThorough === true
@@ -89,7 +94,10 @@ export const storeStyle: StoryStyle = {
     return isAboutRaft ? roleBands(eventLog, key, nodes, { ...chosen, earlier }, placeOf) : [];
   },
   messageWords: (send, eventLog) => ({ label: stubLabel(eventLog, send) }),
-  arrow: arrowOf,
+  arrow: (send, ends, values, key) => ({
+    ...arrowOf(send, ends, values, key),
+    ...(send.op === "membership" && { gossip: gossipLabel(ends.to) }),
+  }),
   // Only the messages of Raft need words. The others have the colour of the value that they carry.
   lessonWords: (send) => ({ ...plainStyle.lessonWords(send), isDrawn: fieldOf(send, "term") !== undefined }),
   countedAnswers,

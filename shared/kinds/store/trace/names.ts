@@ -33,6 +33,7 @@ const quorum = optional(
     isBeforeWrite: mark,
   }),
 );
+const stale = optional(object({ needs: texts, has: texts, dots: texts }));
 /** In a lab, on a receive: the keys whose versions the message has not changed, with the dots of both sides. */
 const ignored = optional(list(object({ key: text, had: texts, got: texts })));
 /** In a lab, the send of a batch of few keys has each of them, followed by the dots of its versions. */
@@ -55,8 +56,13 @@ export const storeEvents = {
      * `session` is true when it continued a causal session.
      */
     options: optional(jsonObject),
-    /** In a lab: what the causal session of a write had seen of its key, like `context`. */
+    /** In a lab: what the client's causal session had seen of the key, like `context`. */
     sessionContext: optional(texts),
+    /**
+     * In a lab, once in each step in which a coordinator refuses a stale state: the context that the session `needs`, and
+     * the context and the `dots` that the coordinator `has`.
+     */
+    stale,
   },
   /** What the store adds to a reply. `hash` is its causal hash. A strong one names its entry, and the key's version. */
   reply: {
@@ -74,6 +80,7 @@ export const storeEvents = {
     versions: optional(texts),
     /** In a lab, for a causal request: whether the client's session has seen anything by now. */
     session: optional(boolean),
+    stale,
     group: optional(number),
     term: optional(number),
     index: optional(number),
@@ -289,9 +296,9 @@ export const storeMessages = {
   /** The replica has stored the write. */
   REPLICATE_ACK: { hintFor: optional(text) },
   /** Asks a replica for its versions of a key. */
-  READ: { insteadOf: optional(text) },
+  READ: { insteadOf: optional(text), stale },
   /** The response to READ. */
-  READ_REPLY: { insteadOf: optional(text), versions },
+  READ_REPLY: { insteadOf: optional(text), versions, stale },
   /** Asks whether these tombstones may be forgotten. */
   REAP_ASK: { keys: texts },
   /** The response to REAP_ASK. */
@@ -321,7 +328,7 @@ export const storeMessages = {
   /** Gives a broadcast its position in the total order. */
   ORDER: { origin: text, number, position: number },
   /** Passes a client's request to an owner of its key. */
-  FORWARD: {},
+  FORWARD: { stale },
   /** The response to FORWARD. In a lab, its send has fields of a "reply". */
   FORWARD_REPLY: {
     error: optional(text),
@@ -329,6 +336,7 @@ export const storeMessages = {
     values: optional(texts),
     quorum,
     versions,
+    stale,
   },
   /** Refuses a request whose sender has missed a change of the ring. */
   STALE: {},

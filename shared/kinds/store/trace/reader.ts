@@ -4,6 +4,7 @@ import { glossary } from "./glossary.ts";
 import { plainReader, type TraceReader } from "../../../trace/reader.ts";
 import { cutsIn } from "./cuts.ts";
 import { eventualDecisions } from "./decisions/decisions.ts";
+import { sessionOfRequest } from "./decisions/sessions.ts";
 import { numbersOfVersion, versionsCarried } from "./decisions/version-numbers.ts";
 import { roleSpans, startsWithLog } from "./raft/role-spans.ts";
 import { raftLabel } from "./raft/sentences.ts";
@@ -45,6 +46,7 @@ export const storeReader: TraceReader = {
       ? carriers.has(name) || message?.startsWith(importedMessage) === true
       : op !== "membership",
   sentence: storeSentence,
+  sessionOf: sessionOfRequest,
   chosenName: (event) => detailOf(event, "TELL").text,
   label: raftLabel,
   refusals: new Map([["STALE", "the ring had changed"]]),

@@ -1,5 +1,6 @@
 /** The legend of a diagram: the signs that a page uses, each with a few words. */
 import { signOf } from "../../story/picture/draw-marks.ts";
+import { gossipDash } from "../../story/picture/draw-messages.ts";
 import {
   arrowhead,
   cross,
@@ -71,7 +72,17 @@ function entriesOf(stories: readonly Story[]): Entry[] {
     ...mark("timer"),
     ...mark("output"),
     ...mark("step"),
-    ...entry(({ arrows }) => arrows.some(({ guess }) => guess === undefined), "message", ...arrow()),
+    ...entry(
+      ({ arrows }) => arrows.some(({ guess, gossip }) => (guess ?? gossip) === undefined),
+      "message",
+      ...arrow(),
+    ),
+    ...entry(
+      ({ arrows }) => arrows.some(({ gossip }) => gossip !== undefined),
+      "gossip",
+      line("text-2", thin * 1.25, gossipDash(em)),
+      arrowhead([0, 0], [reach * 1.15, 0], reach * 0.8, { fill: "surface", stroke: "text-2", width: thin }),
+    ),
     ...entry(
       ({ arrows }) => arrows.some(({ guess }) => guess !== undefined),
       "guessed message",

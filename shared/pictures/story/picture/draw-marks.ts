@@ -19,6 +19,9 @@ export const keepsHint = ({ lead }: Mark): boolean => lead.name === "hint-kept";
 /** The bar of a span has the words of its start and its end. */
 const labelOf = ({ label, isSpanEdge }: Mark): string | null => (isSpanEdge === true ? null : label);
 
+/** A changed belief with its reason or its incarnation below its label. */
+const isNotedBelief = ({ lead, note }: Mark): boolean => lead.op === "membership" && note !== undefined;
+
 const hasNewValue = (mark: Mark): boolean =>
   mark.value !== null && mark.value.tone !== "value-old" && !keepsHint(mark);
 
@@ -147,6 +150,7 @@ export function drawMarks(sheet: Sheet): void {
     // Among equals, the latest label matters most.
     sheet.labels.push({
       lines,
+      ...(isNotedBelief(mark) && { shorter: lines.slice(0, 1), prefersWhole: true }),
       priority: priority + centre[0] / 1e5,
       places,
       target,
@@ -296,13 +300,13 @@ function linesOf(sheet: Sheet, mark: Mark, fill: string): Line[] {
     ? sheet.font(1.3, 700)
     : isHighlighted(sheet, mark)
       ? sheet.font(1.15, 650)
-      : sheet.font(1.05, 450);
+      : sheet.font(1.05, isNotedBelief(mark) ? 600 : 450);
   const phrase = [
     ...(text === null ? [] : [{ text, fill, font }]),
     ...noteLines(mark).map((line) => ({
       text: line,
       fill,
-      font: mark.kind === "start" ? sheet.font(1, 450) : sheet.font(1.05, 550),
+      font: mark.kind === "start" || isNotedBelief(mark) ? sheet.font(1, 450) : sheet.font(1.05, 550),
     })),
   ];
   const version = isSelected && mark.value && !isNumberedOnBand(sheet, mark.value) ? mark.value : null;

@@ -28,6 +28,7 @@ import { errandLabel } from "../labels.ts";
 interface Pen {
   readonly colour: string;
   readonly isHighlighted: boolean;
+  readonly isGossip?: boolean;
 }
 
 const isNew = (value: Value | null): value is Value => value !== null && value.tone !== "value-old";
@@ -62,6 +63,11 @@ export function drawMessages(sheet: Sheet): void {
   const said = new Set<string>();
   for (const arrow of arrowsToDraw(sheet)) {
     const { from, to, value, label } = arrow;
+    if (arrow.gossip !== undefined) {
+      const isLoud = way.has(arrow) || focus.selected.includes(from) || focus.selected.includes(to);
+      drawGossip(sheet, arrow, { colour: way.has(arrow) ? "accent" : "text-2", isHighlighted: isLoud }, said);
+      continue;
+    }
     const { role } = messageStyleOf(to.events[0]!);
     const isAnswer = role === "copies" || role === "answer";
     const isAsked = to.request !== null && to.request === focus.request;
@@ -115,6 +121,14 @@ export function drawMessages(sheet: Sheet): void {
   }
 }
 
+/** Gossip is dotted, and has a hollow head. Arrows that leave one mark with the same words share them. */
+function drawGossip(sheet: Sheet, arrow: Arrow, pen: Pen, said: Set<string>): void {
+  const isRepeated = said.size === said.add(`${arrow.gossip} ${arrow.from.lead.id}`).size;
+  drawArrow(sheet, arrow, { ...pen, isGossip: true }, isRepeated ? null : arrow.gossip!, true);
+}
+
+export const gossipDash = (em: number): readonly number[] => [em * 0.08, em * 0.3];
+
 const evenPen = ({ value }: Arrow | Stub, isHighlighted: boolean): Pen => ({
   colour: isNew(value) ? value.tone : isHighlighted ? "text" : "line-strong",
   isHighlighted,
@@ -159,7 +173,12 @@ function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
       isHighlighted: colour !== null,
     };
   };
+  const said = new Set<string>();
   for (const arrow of story.arrows) {
+    if (arrow.gossip !== undefined && !sheet.isSlide) {
+      drawGossip(sheet, arrow, { colour: "text-2", isHighlighted: false }, said);
+      continue;
+    }
     const pen = penOf(arrow);
     if (matterAlike(sheet)) {
       // A quiet message of a slide is complete without its name.
@@ -242,7 +261,8 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   sheet.ways.push(way);
   if (label === null) return;
   const needsClearRoom = sheet.story.look.namesMessages && sheet.frame.slide === undefined;
-  const isAlongside = needsClearRoom || sheet.frame.slide !== undefined || arrow.role !== undefined;
+  const isAlongside =
+    needsClearRoom || sheet.frame.slide !== undefined || arrow.role !== undefined || pen.isGossip === true;
   const points = [0.5, 0.35, 0.65, 0.2, 0.8].map((share) => between(start, tip, share));
   const places =
     detour !== null
@@ -354,23 +374,29 @@ function obstaclesOf(sheet: Sheet): Obstacle[] {
 export function drawLine(
   sheet: Sheet,
   points: readonly Point[],
-  { colour, isHighlighted }: Pen,
-  dash?: readonly number[],
+  { colour, isHighlighted, isGossip }: Pen,
+  dash = isGossip === true ? gossipDash(sheet.em) : undefined,
 ): void {
   const shape: Shape = {
     kind: "path",
     points,
     stroke: colour,
-    width: sheet.thin * (isHighlighted ? 1.7 : 1),
+    width: sheet.thin * (isHighlighted ? 1.7 : isGossip === true ? 1.25 : 1),
     ...(dash && { dash }),
   };
   sheet.layers[isHighlighted ? "loud" : "faint"].push(shape);
   sheet.lines.push(...segmentsOf(points));
 }
 
-export function drawHead(sheet: Sheet, from: Point, tip: Point, { colour, isHighlighted }: Pen): void {
+export function drawHead(
+  sheet: Sheet,
+  from: Point,
+  tip: Point,
+  { colour, isHighlighted, isGossip }: Pen,
+): void {
   const size = Math.min(sheet.em * (isHighlighted ? 0.8 : 0.62), sheet.rows.pitch * 0.4);
-  sheet.layers[isHighlighted ? "loud" : "faint"].push(arrowhead(from, tip, size * 0.91, { fill: colour }));
+  const paint = isGossip === true ? { fill: "surface", stroke: colour, width: sheet.thin } : { fill: colour };
+  sheet.layers[isHighlighted ? "loud" : "faint"].push(arrowhead(from, tip, size * 0.91, paint));
   sheet.taken.push(around(towards(tip, from, size / 2), size * 0.62));
 }
 

@@ -81,6 +81,8 @@ export interface Label {
   readonly halo?: string | null;
   /** Stands for `lines` when those find no clear room. */
   readonly shorter?: readonly Line[];
+  /** True when `shorter` is used only if `lines` find no room at all. */
+  readonly prefersWhole?: boolean;
   /** Of the labels with the same group, one is enough: the arrows of a broadcast share their name. */
   readonly group?: string;
   /** True when the picture is complete without it. */
@@ -218,7 +220,7 @@ function bestOfGroup(
       .flatMap((label) => bestPlace(label, room, subjects, measure) ?? [])
       .sort((a, b) => a.cost - b.cost)[0];
   const whole = bestOf(group);
-  if (whole?.isClear === true) return whole;
+  if (whole !== undefined && (whole.isClear || group[0]!.prefersWhole === true)) return whole;
   const short = bestOf(group.flatMap((label) => (label.shorter ? { ...label, lines: label.shorter } : [])));
   return short !== undefined && short.cost < (whole?.cost ?? Infinity) ? short : whole;
 }

@@ -179,8 +179,9 @@ it.each<[Detail, string]>([
 it("a lost clock starts again, and the node takes a new actor name", async () => {
   const events = await restarted(await withMissedWrite(), "lose");
   expect(stagesOf(events)[1]).toMatch(
-    /^Lost its vector clock: Its clock store had no clock, so its own entry starts again at 1\. It had reached \d+, so it reuses .* new actor name/,
+    /^Lost its vector clock: Its clock store had no clock, so its own entry starts again at 1\. It had reached \d+, so it reuses .* The diagram clock counts on\.$/,
   );
+  expect(stagesOf(events)[2]).toMatch(/^Its next write is safe: It writes under a new actor name/);
   expect(
     told(events)
       .stages![1]!.table!.rows.slice(1)
@@ -191,7 +192,7 @@ it("a lost clock starts again, and the node takes a new actor name", async () =>
 it("a wiped node is resynced", async () => {
   const lab = await withMissedWrite({ hints: false });
   await lab.call("node.wipe", { node });
-  const [disk, clock, , catchUp] = stagesOf(await restarted(lab));
+  const [disk, clock, , , catchUp] = stagesOf(await restarted(lab));
   expect(disk).toBe("Found an empty disk: Its disk had been wiped. No key was restored.");
   expect(clock).toMatch(/^Lost its vector clock: Its clock was on the wiped disk/);
   expect(catchUp).toMatch(

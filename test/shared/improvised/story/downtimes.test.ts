@@ -92,6 +92,6 @@ test("a strong key catches up by Raft", () => {
 });
 
 test("a wiped node gets a key back", () => {
-  expect(noteIn(wiped.story)).toBe("disk wiped\nnew vector clock");
+  expect(noteIn(wiped.story)).toBe("disk wiped\nnode's clock starts again at 1");
   expect(lastHeld(wiped.story)).toHaveLength(1);
 });

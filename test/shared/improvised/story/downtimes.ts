@@ -10,8 +10,8 @@ const beliefWords: Readonly<Record<string, string>> = {
 };
 const clockWords: Readonly<Record<string, string>> = {
   restored: "vector clock restored",
-  lost: "vector clock lost",
-  new: "new vector clock",
+  lost: "node's clock starts again at 1",
+  new: "node's clock starts again at 1",
 };
 
 const isBelief = (event: RecordedEvent) => event.name === "member";

@@ -19,7 +19,7 @@ const eventOf = (id: number, name: string, detail: Detail) =>
 
 it.each<[Detail, string, string]>([
   [{ replay: { transactions: 10 } }, "restored", "replayed 10 transactions\nvector clock restored"],
-  [{ replay: { transactions: 1 } }, "lost", "replayed 1 transaction\nvector clock lost"],
+  [{ replay: { transactions: 1 } }, "lost", "replayed 1 transaction\nnode's clock starts again at 1"],
   [
     { replay: { transactions: 0, snapshot: { position: 40 } } },
     "restored",

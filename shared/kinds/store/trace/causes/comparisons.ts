@@ -2,6 +2,7 @@
  * The numbers behind a conflict or an overwrite, with the conclusion that follows from them. There is no comparison where
  * the recording lacks the numbers, or where they do not imply what the node did.
  */
+import { nodeOf } from "../../../../clock/dotted.ts";
 import { compareTimes } from "../../../../clock/hybrid.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { detailOf, isLocal } from "../../../../events/typed.ts";
@@ -50,12 +51,20 @@ function covers({ writes, at }: Scene, newer: VersionNumbers, older: VersionNumb
 }
 
 /** What a reader must know to read this table of `count` versions. */
-function notesOn({ writes, at }: Scene, { rows }: Compared, count: number): string[] {
+function notesOn({ writes, at }: Scene, { rows, columns }: Compared, count: number): string[] {
+  const actor = columns
+    .flatMap((column) => ("name" in column ? column.name : []))
+    .findLast((name) => nodeOf(name) !== name);
   const notation = writes.needsDotsAt(at) ? "dots and contexts" : "vectors";
   const raw = `These ${notation} show raw counters: each counts all events of its node, not only the writes of this key.`;
   return [
     ...(rows.length < count ? [`The table shows the last ${rows.length} of ${count} versions.`] : []),
     ...(writes.isCountedAt(at) ? [] : [raw]),
+    ...(actor === undefined
+      ? []
+      : [
+          `${writes.labelOf(actor)} is ${nodeOf(actor)} under a new actor name. It has an entry of its own, so its writes cannot be mistaken for earlier ones.`,
+        ]),
     ...(rows.some(({ dot }) => writes.get(dot!) === undefined)
       ? ["“?” marks a context that is not recorded."]
       : []),

@@ -1,20 +1,25 @@
 /** The store's part in the explanation of a restart: its keys, its return to the cluster, and its catch-up. */
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { detailOf, isLocal } from "../../../../events/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 import { nodeList } from "../../../../explain/causes/cause.ts";
 import type { RestartParts } from "../../../../explain/causes/question.ts";
 import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { type DraftStage, inOrder, type Inquiry, reporting } from "../../../../explain/explanation.ts";
 import { listed } from "../../../../text/listed.ts";
 import { counted, truncated } from "../../../../text/phrases.ts";
-import { timeOrder } from "../../../../trace/event-log.ts";
-import { eventsSince, isExcerpt, missingSince, type Restart } from "../../../../trace/faults/restarts.ts";
+import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
+import { isExcerpt, missingSince, type Restart } from "../../../../trace/faults/restarts.ts";
+import { actorLabel } from "../../../../trace/keys/actor-labels.ts";
 import { describeSpan } from "../raft/decisions/wording.ts";
 import { describeEntries, formatIndex, numberIn } from "../raft/state.ts";
+import { type Renaming, renamingOf } from "../recovery/actor.ts";
 import { type CatchUp, catchUpOf, type Delivery, type MissedKey } from "../recovery/catch-up.ts";
 import { rejoinOf } from "../recovery/membership.ts";
 import { type GroupCatchUp, raftCatchUpOf } from "../recovery/raft-catch-up.ts";
 import { missingWords, rejoinStage } from "./outage.ts";
+
+/** In it, a node without its clock hands out the same number twice. */
+const lostCounterLesson = { id: "18-crash-amnesia", title: "Lesson 18: where it is not safe" };
 
 const namedMax = 3;
 const labelMax = 40;
@@ -22,23 +27,16 @@ const labelMax = 40;
 const stepsMax = 5;
 
 export function explainStoreRestart(inquiry: Inquiry, restart: Restart): RestartParts {
-  const [{ eventLog }, { start, until }] = [inquiry, restart];
+  const { eventLog } = inquiry;
   const groups = raftCatchUpOf(eventLog, restart);
-  const renaming = eventsSince(eventLog, start, until).find(
-    (event) => isLocal(event, "start-decision") && detailOf(event, "start-decision").needsNewName === true,
-  );
+  const renaming = renamingOf(eventLog, restart.start, restart.until);
+  const hasClock = restart.clocks.loaded !== null;
   const parts = {
     keyNoun: keyNounOf(groups),
-    clock: renaming
-      ? [
-          reporting(
-            "It writes under a new actor name, so a new version cannot be mistaken for an old one.",
-            renaming,
-          ),
-        ]
-      : [],
+    clock: renaming !== null && hasClock ? describeNewName(eventLog, renaming) : [],
   };
-  if (isExcerpt(eventLog)) return { ...parts, stages: [], events: [] };
+  const nextWrite = renaming === null || hasClock ? [] : nextWriteStages(eventLog, restart, renaming);
+  if (isExcerpt(eventLog)) return { ...parts, stages: nextWrite, events: [] };
   const [rejoin, catchUp] = [rejoinOf(eventLog, restart), catchUpOf(eventLog, restart)];
   const rejoined = rejoin === null ? [] : [rejoinStage(inquiry, restart, rejoin)];
   const gains = [
@@ -48,12 +46,43 @@ export function explainStoreRestart(inquiry: Inquiry, restart: Restart): Restart
   ];
   return {
     ...parts,
-    stages: [...rejoined, catchUpStage(inquiry, restart, catchUp, groups)],
+    stages: [...nextWrite, ...rejoined, catchUpStage(inquiry, restart, catchUp, groups)],
     events: [
       ...rejoined.flatMap(({ events }) => events),
       ...[...new Set(gains)].sort(timeOrder).slice(0, stepsMax),
     ],
   };
+}
+
+function describeNewName(eventLog: EventLog, { decided, renamed }: Renaming): Sentence[] {
+  const name = renamed ? `the new actor name ${actorLabel(eventLog, renamed.actor)}` : "a new actor name";
+  const proof = renamed?.event ?? decided;
+  return proof
+    ? [reporting(`It writes under ${name}, so a new version cannot be mistaken for an old one.`, proof)]
+    : [];
+}
+
+/** Whether a node that has lost its counter can write safely. Empty when its process has ended before that was known. */
+function nextWriteStages(eventLog: EventLog, { isOver }: Restart, renaming: Renaming): DraftStage[] {
+  const { renamed, unsafe } = renaming;
+  const stage = (title: string, sentences: readonly Sentence[]): DraftStage[] => [
+    { title, isTrouble: unsafe !== undefined, sentences, lesson: lostCounterLesson },
+  ];
+  if (unsafe !== undefined)
+    return stage("Wrote under its old actor name", [
+      reporting(
+        `Its write of ${truncated(unsafe.key!, labelMax)} is not safe: replicas may mistake it for an earlier write with that name.`,
+        unsafe,
+      ),
+      ...(renamed
+        ? [reporting(`Later it took the new name ${actorLabel(eventLog, renamed.actor)}.`, renamed.event)]
+        : []),
+    ]);
+  const proof = describeNewName(eventLog, renaming);
+  if (proof.length > 0) return stage("Its next write is safe", proof);
+  const rule =
+    "Its writes are safe once it has one. It takes one as soon as a peer tells it of its earlier disk.";
+  return isOver ? [] : stage("Has not written under a new actor name yet", [remark(rule)]);
 }
 
 const keyNounOf = (groups: readonly GroupCatchUp[]): string => (groups.length > 0 ? "eventual key" : "key");

@@ -19,8 +19,9 @@ import { blindSpot } from "../../../../trace/gaps.ts";
 import { isRestated } from "../../../../trace/state/present.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
-import { detailOf, fieldOf } from "../../../../events/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 import { handPeriod } from "../../../../trace/hand.ts";
+import { hasClaimFor } from "../belief-causes.ts";
 
 const statusOf = (event: RecordedEvent) => detailOf(event, "member").status ?? null;
 const aboutOf = (event: RecordedEvent) => detailOf(event, "member").about ?? "a node";
@@ -99,13 +100,7 @@ const beliefBefore = (inquiry: Inquiry, event: RecordedEvent, about: string) =>
 /** The message from which a node took its belief; undefined when it came to that belief by itself. */
 export function rumourFor(inquiry: Inquiry, belief: RecordedEvent): RecordedEvent | undefined {
   const trigger = inquiry.triggerOf(belief);
-  const claims = fieldOf(trigger, "rumours") ?? detailOf(trigger, "JOIN", "JOIN_REPLY").members ?? [];
-  const incarnation = detailOf(belief, "member").incarnation ?? null;
-  // A death in a list of members is taken as a suspicion.
-  const wasReceived = [statusOf(belief), "dead"].some((status) =>
-    claims.includes(`${aboutOf(belief)} ${status} ${incarnation}`),
-  );
-  return wasReceived ? trigger : undefined;
+  return hasClaimFor(trigger, belief) ? trigger : undefined;
 }
 
 function failedProbe(inquiry: Inquiry, suspicion: RecordedEvent): Omit<Draft, "question"> {

@@ -4,6 +4,7 @@ import type { Decision } from "../../../../trace/decisions/decision.ts";
 import { type EventLog, programOrder } from "../../../../trace/event-log.ts";
 import { broadcastDecisions } from "./broadcasts.ts";
 import { quorumDecisions } from "./quorums.ts";
+import { sessionDecisions } from "./sessions.ts";
 import { versionDecisions } from "./versions.ts";
 import { writeDecisions } from "./writes.ts";
 
@@ -11,6 +12,7 @@ import { writeDecisions } from "./writes.ts";
 const weightiest: readonly string[] = [
   "quorum-missed",
   "forward-failed",
+  "stale-refused",
   "version-lost",
   "version-kept-beside",
   "version-replaced-beside",
@@ -24,7 +26,7 @@ const rankOf = ({ kind }: Decision): number =>
 export function eventualDecisions(eventLog: EventLog, step: readonly RecordedEvent[]): readonly Decision[] {
   const events = step.filter(({ op }) => op !== "membership" && op !== "consensus");
   if (events.length === 0) return [];
-  return [versionDecisions, quorumDecisions, writeDecisions, broadcastDecisions]
+  return [versionDecisions, quorumDecisions, sessionDecisions, writeDecisions, broadcastDecisions]
     .flatMap((decisionsOf) => decisionsOf(eventLog, events))
     .map((decision) => ({ ...decision, weight: -rankOf(decision) }))
     .sort((a, b) => programOrder(a.event, b.event));

@@ -8,6 +8,7 @@ import type { Compared, Decision } from "../../../../trace/decisions/decision.ts
 import { type EventLog, naturalOrder, timeOrder } from "../../../../trace/event-log.ts";
 import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import { readWinner } from "./read-winner.ts";
+import { whyFresh, whyStale } from "./sessions.ts";
 import { hasOrHave, quoted } from "./words.ts";
 
 /** The answers that a coordinator had when it answered. The lists are sorted by name. */
@@ -38,6 +39,7 @@ export function quorumDecisions(eventLog: EventLog, step: readonly RecordedEvent
     const facts = [error ?? valuesOf(event)?.toSorted(), ...groundsOf(count, error)];
     const signature = JSON.stringify([kind, event.node, askedFor(eventLog, event), ...facts]);
     const winner = error === undefined && event.op === "get" ? readWinner(eventLog, event) : null;
+    const ofSession = error === undefined ? whyFresh(eventLog, event) : whyStale(eventLog, event);
     return {
       kind,
       event,
@@ -46,6 +48,8 @@ export function quorumDecisions(eventLog: EventLog, step: readonly RecordedEvent
       signature,
       ends: "request",
       compared: winner?.compared ?? tableOf(count),
+      // A read that has waited for its session had its quorum before.
+      ...ofSession,
     };
   });
 }

@@ -39,23 +39,33 @@ export function versionNumbers(writes: KeyWrites, dot: string, at: TimeMs): Vers
     return write.hasForgotten && strategy !== "server-vectors"
       ? null
       : { writer, counter, context: write.context };
-  const context = new Map<string, number>();
-  for (const [node, seen] of writes.replacedBy(write)) {
-    const place = writes.get(`${node}:${seen}`)?.place;
-    if (place === undefined) return null;
-    context.set(node, place);
-  }
-  return { writer, counter: write.place, context };
+  const context = placesOf(writes, writes.replacedBy(write));
+  return context && { writer, counter: write.place, context };
 }
+
+/** A context with the place of each entry's write instead of its raw counter. Null when a write is not recorded. */
+export function placesOf(writes: KeyWrites, context: Context): Context | null {
+  const places = new Map<string, number>();
+  for (const [writer, counter] of context) {
+    const place = writes.get(`${writer}:${counter}`)?.place;
+    if (place === undefined) return null;
+    places.set(writer, place);
+  }
+  return places;
+}
+
+/** By their labels, so that node-2′ comes before node-2″. */
+export const inWriterOrder = (writes: KeyWrites, writers: Iterable<string>): string[] =>
+  [...new Set(writers)].sort((a, b) => naturalOrder(writes.labelOf(a), writes.labelOf(b)));
 
 export const vectorOf = ({ writer, counter, context }: VersionNumbers): Context =>
   new Map(context).set(writer, counter);
 
 export const dotText = ({ writer, counter }: VersionNumbers): string => `(${writer}, ${counter})`;
 
-function vectorText(entries: Context): string {
-  const nodes = [...entries.keys()].sort(naturalOrder);
-  return `{${nodes.map((node) => `${node}: ${entries.get(node)}`).join(", ")}}`;
+export function vectorText(writes: KeyWrites, entries: Context): string {
+  const writers = inWriterOrder(writes, entries.keys());
+  return `{${writers.map((writer) => `${writes.labelOf(writer)}: ${entries.get(writer)}`).join(", ")}}`;
 }
 
 /** The label beside a value. Null for raw counters, which would be mistaken for counts of writes. */
@@ -67,8 +77,8 @@ function numbersText(writes: KeyWrites, dot: string, at: TimeMs): string | null 
   const numbers = writes.isCountedAt(at) ? versionNumbers(writes, dot, at) : null;
   if (numbers === null) return null;
   return writes.needsDotsAt(at)
-    ? `${dotText(numbers)} ${vectorText(numbers.context)}`
-    : vectorText(vectorOf(numbers));
+    ? `${dotText({ ...numbers, writer: writes.labelOf(numbers.writer) })} ${vectorText(writes, numbers.context)}`
+    : vectorText(writes, vectorOf(numbers));
 }
 
 export const numbersOfVersion = (eventLog: EventLog, { key, dot, at }: HeldVersion): string | null =>

@@ -3,14 +3,13 @@ import { nodeOf } from "../../../../clock/dotted.ts";
 import type { NodeId, TimeMs } from "../../../../ids.ts";
 import { capitalised } from "../../../../text/phrases.ts";
 import type { Compared } from "../../../../trace/decisions/decision.ts";
-import { naturalOrder } from "../../../../trace/event-log.ts";
 import { contentText } from "../../../../trace/keys/versions.ts";
 import { stampText } from "../../../../trace/keys/write-stamps.ts";
 import { isMerged } from "../../replication/strategies/behaviours.ts";
 import { noContext, partsOf } from "../replicas/contexts.ts";
 import type { KeyWrites } from "../replicas/key-writes.ts";
 import type { Merge } from "./merges.ts";
-import { dotText, vectorOf, versionNumbers, type VersionNumbers } from "./version-numbers.ts";
+import { dotText, inWriterOrder, vectorOf, versionNumbers, type VersionNumbers } from "./version-numbers.ts";
 
 /** A version is compared with those of the other sides. */
 export interface Contender {
@@ -68,6 +67,10 @@ export function numbersOrDot(writes: KeyWrites, dot: string, at: TimeMs): Versio
   return { writer, counter, context: noContext };
 }
 
+/** A new actor name is not the id of a node. Views give it its label. */
+export const columnOf = (writer: string): Compared["columns"][number] =>
+  nodeOf(writer) === writer ? { node: writer as NodeId } : { name: writer };
+
 /** `numbersOrDot` must know each version. A node has a column if some version has an entry for it. */
 export function vectorTable(writes: KeyWrites, contenders: readonly Contender[], at: TimeMs): Compared {
   const hasDots = writes.needsDotsAt(at);
@@ -76,16 +79,16 @@ export function vectorTable(writes: KeyWrites, contenders: readonly Contender[],
     const entries = hasDots ? numbers.context : vectorOf(numbers);
     return { ...contender, ...numbers, entry: (name: string): number => entries.get(name) ?? 0 };
   });
-  const names = [...new Set(all.flatMap((each) => [...vectorOf(each).keys()]))].sort(naturalOrder);
+  const names = inWriterOrder(
+    writes,
+    all.flatMap((each) => [...vectorOf(each).keys()]),
+  );
   const notation = hasDots ? "dots and contexts" : "version vectors";
   return {
     title: writes.isCountedAt(at)
       ? `${capitalised(notation)} of ${writes.key}`
       : `Raw counters of ${writes.key}`,
-    columns: [
-      ...(hasDots ? [{ name: "dot" }] : []),
-      ...names.map((name) => (nodeOf(name) === name ? { node: name as NodeId } : { name })),
-    ],
+    columns: [...(hasDots ? [{ name: "dot" }] : []), ...names.map(columnOf)],
     rows: all.map((own) => {
       const others = all.filter(({ side }) => side !== own.side);
       const holdsForOthers = (test: (other: typeof own) => boolean) =>

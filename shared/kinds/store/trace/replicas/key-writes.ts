@@ -3,12 +3,12 @@
  *
  * The counter in a dot counts all events of its node, gossip included. A textbook counts only the writes of the key. Both
  * give the same order, so a counter can be replaced by its place among the node's writes of the key. That needs all of
- * these writes. So this module also finds the moment from which they cannot be counted any more.
+ * these writes. So this module also finds the moment from which they cannot be counted any more. A node with a new actor
+ * name is a new writer, whose writes count from 1.
  *
  * The timeline asks about a busy key several times a second, so only the new events are read. An event that arrives late
  * undoes those after it.
  */
-import { nodeOf } from "../../../../clock/dotted.ts";
 import type { Stamp } from "../../../../clock/hybrid.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { detailOf, isLocal } from "../../../../events/typed.ts";
@@ -16,6 +16,7 @@ import type { Key, TimeMs } from "../../../../ids.ts";
 import { oncePer } from "../../../../memoise.ts";
 import { firstOfLab, isJoined } from "../../../../trace/cluster.ts";
 import { type EventLog, lowerBound } from "../../../../trace/event-log.ts";
+import { actorLabel } from "../../../../trace/keys/actor-labels.ts";
 import { reportedValues } from "../../../../trace/keys/holdings.ts";
 import { type Content, writeOf } from "../../../../trace/keys/versions.ts";
 import { eventsOfKey, holdingsOf, isKeyComplete, listingsFor } from "../../../../trace/search/subjects.ts";
@@ -46,7 +47,7 @@ interface RecordedWrite {
 export class KeyWrites {
   readonly key: Key;
   readonly strategy: ConflictStrategy;
-  /** From this moment on, the writes cannot be counted: one is not recorded, or a node writes under a new name. */
+  /** From this moment on, the writes cannot be counted: one is not recorded, or a writer has used a counter again. */
   #uncountedFrom: TimeMs = Infinity;
   /** From this moment on, a plain vector would be false for some write. */
   #dottedFrom: TimeMs = Infinity;
@@ -75,6 +76,11 @@ export class KeyWrites {
   /** Undefined when the recording lacks the write, or its context. */
   get(dot: string): RecordedWrite | undefined {
     return this.#writes.get(dot);
+  }
+
+  /** "node-2′" for a new actor name of node-2. */
+  labelOf(writer: string): string {
+    return actorLabel(this.#eventLog, writer);
   }
 
   isCountedAt(at: TimeMs): boolean {
@@ -171,7 +177,7 @@ export class KeyWrites {
     const [writer, counter] = partsOf(dot);
     const previous = this.#latest.get(writer);
     const isCounterLost = previous !== undefined && counter <= partsOf(previous.dot)[1];
-    if (isCounterLost || nodeOf(writer) !== writer) this.#stopCounting(event);
+    if (isCounterLost) this.#stopCounting(event);
     const namesake = this.#writes.get(dot);
     if (namesake !== undefined) {
       namesake.misleadsFrom = Math.min(namesake.misleadsFrom, event.at);

@@ -1,6 +1,7 @@
 /** The words and numbers of the store's decisions, and what is shown where a recording does not tell them. */
 import { expect, it } from "vitest";
 import { numbersAt } from "../../../../../../renderer/base/shown-key.ts";
+import type { RecordedEvent } from "../../../../../../shared/events/event.ts";
 import { detailOf } from "../../../../../../shared/events/typed.ts";
 import { asKey } from "../../../../../../shared/ids.ts";
 import { EventLog } from "../../../../../../shared/trace/event-log.ts";
@@ -137,20 +138,52 @@ it("counts nothing where the past of the key is not known", async () => {
   expect(numbersInPart()).toBe("{node-1: 3}");
 });
 
-it("counts nothing once a node writes under a new name", async () => {
-  const by = await begin();
+const explanationOf = (eventLog: EventLog, title: string) =>
+  explainRow(
+    new Inquiry(eventLog, new Causality(eventLog)),
+    outlineOf(eventLog).rows.findLast((row) => row.title.includes(title))!,
+  )!;
+
+it.each(["clock", "disk"])("counts on under a new name when a node has lost its %s", async (lost) => {
+  const lab = simulatedLab(1, "real");
+  const by = new Instructor(lab);
+  await by.begin();
+  await by.finish(await by.put(1, "milk"));
+  await by.lab.call("hand.set", { on: false });
+  await by.lab.call("node.kill", { node: "node-1" });
+  if (lost === "disk") await by.lab.call("node.wipe", { node: "node-1" });
+  await by.lab.call("node.restart", { node: "node-1", clock: lost === "clock" ? "lose" : "keep" });
+  await lab.pass(5_000);
+  await by.lab.call("data.put", { node: "node-1", key: "cart", value: "eggs" });
+  expect((await shownBy(by)).replicas[0]).toBe("eggs {node-1: 1, node-1′: 1}");
+  const eventLog = EventLog.of(await by.events());
+  expect(explanationOf(eventLog, "eggs").comparison).toMatchObject({
+    title: "Version vectors of cart",
+    conclusion: expect.stringContaining("node-1′ is node-1 under a new actor name."),
+  });
+  expect(explanationOf(eventLog, "restarted").stages![2]).toMatchObject({
+    title: "Its next write is safe",
+    text: expect.stringContaining("It writes under the new actor name node-1′"),
+    lesson: { id: "18-crash-amnesia" },
+  });
+});
+
+const stageOf = (events: readonly RecordedEvent[]) =>
+  explanationOf(EventLog.of(events), "restarted").stages![2]!.title;
+
+it("does not call a write safe that a wiped node has made under its old name", async () => {
+  const lab = simulatedLab(1, "real");
+  const by = new Instructor(lab);
+  await by.begin();
   await by.finish(await by.put(1, "milk"));
   await by.lab.call("hand.set", { on: false });
   for (const command of ["node.kill", "node.wipe", "node.restart"] as const)
     await by.lab.call(command, { node: "node-1" });
-  await by.lab.until(async () => {
-    const { coordinator } = await by.lab.call("data.put", { node: "node-1", key: "cart", value: "eggs" });
-    expect(coordinator).toBe("node-1");
-  });
-  expect((await shownBy(by)).replicas[0]).toBe("eggs");
-  expect(explainedIn(await by.events()).at(-1)![0]).toMatch(
-    /^Raw counters of cart +dot +node-1 +node-1\._\w+$/,
-  );
+  await lab.pass(5_000);
+  expect(stageOf(await by.events())).toBe("Has not written under a new actor name yet");
+  await by.lab.call("data.put", { node: "node-1", key: "cart", value: "eggs" });
+  const underOldName = JSON.stringify(await by.events()).replaceAll(/\._[0-9a-z]{7}/g, "");
+  expect(stageOf(JSON.parse(underOldName) as RecordedEvent[])).toBe("Wrote under its old actor name");
 });
 
 it("counts a key of a resumed cluster only if every node has listed all its data without that key", async () => {

@@ -31,6 +31,7 @@ afterAll(() => {
   console.info(
     [
       `Merges: ${sum("tables", "tables with raw counters")} checked, of which ${sum("tables with raw counters")} uncounted; ${sum("decisions without a table")} have no table.`,
+      `Writes under a new actor name: ${sum("writes under a new name with numbers")} counted, ${sum("writes under a new name without numbers")} not.`,
       `Explanations: ${sum(...explained) + raw} checked, of which ${raw} uncounted; ${sum("conflicts without a table")} conflicts have no table.`,
     ].join("\n"),
   );

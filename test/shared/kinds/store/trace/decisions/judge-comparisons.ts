@@ -7,6 +7,7 @@ import { type Comparison, Inquiry } from "../../../../../../shared/explain/expla
 import type { Key } from "../../../../../../shared/ids.ts";
 import type { EventLog } from "../../../../../../shared/trace/event-log.ts";
 import { Causality } from "../../../../../../shared/trace/order/causality.ts";
+import { labelledTable } from "../../../../../../shared/trace/keys/actor-labels.ts";
 import type { Case } from "./judge.ts";
 import { follows, greatestEntries, parseNumbers, parseRow, survivors } from "./textbook.ts";
 
@@ -65,7 +66,8 @@ function judgeConflict(
   each.expectEqual("comparison's outcome", comparison?.conclusion.includes(keeps), true);
 }
 
-function judgeComparison({ eventLog, step, count, expectEqual }: Case, comparison: Comparison): void {
+function judgeComparison({ eventLog, step, count, expectEqual }: Case, made: Comparison): void {
+  const comparison = labelledTable(eventLog, made);
   const { key, title, conclusion } = comparison;
   const { at } = step.events[0]!;
   const [had = [], has = []] = [step.before, step.after].map(({ keys }) => keys.get(key)?.versions);

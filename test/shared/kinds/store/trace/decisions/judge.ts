@@ -8,6 +8,7 @@ import type { OperationLogItem } from "../../../../../../shared/kinds/store/repl
 import type { Decision } from "../../../../../../shared/trace/decisions/decision.ts";
 import { decisionsAt, describeDecision } from "../../../../../../shared/trace/decisions/decisions.ts";
 import { EventLog } from "../../../../../../shared/trace/event-log.ts";
+import { actorLabel } from "../../../../../../shared/trace/keys/actor-labels.ts";
 import { judgeQuorums } from "./judge-quorums.ts";
 import { type NodeStep, type RecordedStep, recordedSteps } from "./node-steps.ts";
 import { parseNumbers, parseRow, survivors } from "./textbook.ts";
@@ -209,21 +210,27 @@ function judgeSentence(
   );
 }
 
-/** The n-th write of a key at a node must have the number n there. */
-function judgeCounting({ eventLog, step, expectEqual }: Case, writeCounts: Map<string, number>): void {
+/** The n-th write of a key under an actor name must have the number n in that name's entry. */
+function judgeCounting({ eventLog, step, count, expectEqual }: Case, writeCounts: Map<string, number>): void {
   const { node, at } = step.events[0]!;
   for (const [key, writes] of Map.groupBy(writesIn(step), (write) => write.key)) {
-    const place = (writeCounts.get(`${node} ${key}`) ?? 0) + writes.length;
-    writeCounts.set(`${node} ${key}`, place);
-    const own = without(versionsIn(step.after, key), versionsIn(step.before, key)).findLast(
-      ({ dot }) => dot.node === node,
-    );
+    const own = without(versionsIn(step.after, key), versionsIn(step.before, key))
+      .filter(({ dot }) => dot.node.split("._")[0] === node)
+      .sort((a, b) => a.dot.counter - b.dot.counter)
+      .at(-1);
+    const actor = own?.dot.node ?? node;
+    const place = (writeCounts.get(`${actor} ${key}`) ?? 0) + writes.length;
+    writeCounts.set(`${actor} ${key}`, place);
     const text = own && numbersAt(eventLog, key, at)(formatDot(own.dot));
+    if (actor !== node && key !== "clock")
+      count(`writes under a new name ${text ? "with" : "without"} numbers`);
     if (!text?.includes("{")) continue;
     const numbers = parseNumbers(text);
     expectEqual(
       "count",
-      numbers.kind === "dotted" ? numbers.counter : numbers.kind === "vector" && numbers.vector[node],
+      numbers.kind === "dotted"
+        ? numbers.counter
+        : numbers.kind === "vector" && numbers.vector[actorLabel(eventLog, actor)],
       place,
     );
   }
