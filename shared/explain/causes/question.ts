@@ -43,6 +43,8 @@ export interface RestartParts {
   readonly keyNoun?: string;
   /** What follows from the state of its clock. */
   readonly clock: readonly Sentence[];
+  /** A lesson about what follows. */
+  readonly clockLesson?: DraftStage["lesson"];
   /** Those after the log and the clock, and the events that they speak of. */
   readonly stages: readonly DraftStage[];
   readonly events: readonly RecordedEvent[];

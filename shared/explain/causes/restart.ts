@@ -95,7 +95,15 @@ function explainRestart(inquiry: Inquiry, restart: Restart): Draft {
   return {
     question: `How did ${restart.node} recover?`,
     answer: [],
-    stages: [disk, { ...clock, sentences: [...clock.sentences, ...own.clock] }, ...own.stages],
+    stages: [
+      disk,
+      {
+        ...clock,
+        sentences: [...clock.sentences, ...own.clock],
+        ...(own.clockLesson && { lesson: own.clockLesson }),
+      },
+      ...own.stages,
+    ],
     sentences: inquiry.inTime(events.map((event) => inquiry.tell(event))),
   };
 }

@@ -179,9 +179,8 @@ it.each<[Detail, string]>([
 it("a lost clock starts again, and the node takes a new actor name", async () => {
   const events = await restarted(await withMissedWrite(), "lose");
   expect(stagesOf(events)[1]).toMatch(
-    /^Lost its vector clock: Its clock store had no clock, so its own entry starts again at 1\. It had reached \d+, so it reuses .* The diagram clock counts on\.$/,
+    /^Lost its vector clock: Its clock store had no clock, so its own entry starts again at 1\. It had reached \d+, so it reuses .* The diagram clock counts on\. Its next write is safe: it writes under a new actor name/,
   );
-  expect(stagesOf(events)[2]).toMatch(/^Its next write is safe: It writes under a new actor name/);
   expect(
     told(events)
       .stages![1]!.table!.rows.slice(1)

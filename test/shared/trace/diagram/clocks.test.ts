@@ -93,10 +93,13 @@ it.each([1, 2, 3])("can be counted along the picture of a register, in session %
   expect(await check({ seed, pace: "real", actions: user.actions, events, lab })).toEqual([]);
 });
 
+const end = (count: RunningCount) => count.state && packDiagram(count.state);
+const clocksIn = (log: EventLog, all: readonly RecordedEvent[]) =>
+  all.map((event) => diagramClockOf(log, event));
+
 describe("events that are recorded late", async () => {
   const { events } = await improvise(3);
   const whole = EventLog.of(events);
-  const end = (count: RunningCount) => count.state && packDiagram(count.state);
   const middle = whole.all.filter((event) => event.name === "stored" && diagramClockOf(whole, event)).at(-3)!;
   const isLate = ({ node, at }: RecordedEvent) => node === middle.node && at >= middle.at;
   const [early, late] = [events.filter((event) => !isLate(event)), events.filter(isLate)];
@@ -104,8 +107,6 @@ describe("events that are recorded late", async () => {
   it("give the same clocks in a window", () => {
     const eventLog = new EventLog();
     const renumbered = [...early, ...late].map((event, index) => ({ ...event, id: index + 1 }));
-    const clocksIn = (log: EventLog, all: readonly RecordedEvent[]) =>
-      all.map((event) => diagramClockOf(log, event));
     eventLog.append(renumbered.slice(0, early.length));
     expect(clocksIn(eventLog, eventLog.all)).not.toEqual(clocksIn(whole, early));
     eventLog.append(renumbered.slice(early.length));

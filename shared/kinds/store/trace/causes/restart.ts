@@ -33,10 +33,15 @@ export function explainStoreRestart(inquiry: Inquiry, restart: Restart): Restart
   const hasClock = restart.clocks.loaded !== null;
   const parts = {
     keyNoun: keyNounOf(groups),
-    clock: renaming !== null && hasClock ? describeNewName(eventLog, renaming) : [],
+    clock:
+      renaming === null
+        ? []
+        : hasClock
+          ? describeNewName(eventLog, renaming, "It")
+          : describeNextWrite(eventLog, restart, renaming),
+    ...(renaming !== null && !hasClock && { clockLesson: lostCounterLesson }),
   };
-  const nextWrite = renaming === null || hasClock ? [] : nextWriteStages(eventLog, restart, renaming);
-  if (isExcerpt(eventLog)) return { ...parts, stages: nextWrite, events: [] };
+  if (isExcerpt(eventLog)) return { ...parts, stages: [], events: [] };
   const [rejoin, catchUp] = [rejoinOf(eventLog, restart), catchUpOf(eventLog, restart)];
   const rejoined = rejoin === null ? [] : [rejoinStage(inquiry, restart, rejoin)];
   const gains = [
@@ -46,7 +51,7 @@ export function explainStoreRestart(inquiry: Inquiry, restart: Restart): Restart
   ];
   return {
     ...parts,
-    stages: [...nextWrite, ...rejoined, catchUpStage(inquiry, restart, catchUp, groups)],
+    stages: [...rejoined, catchUpStage(inquiry, restart, catchUp, groups)],
     events: [
       ...rejoined.flatMap(({ events }) => events),
       ...[...new Set(gains)].sort(timeOrder).slice(0, stepsMax),
@@ -54,35 +59,39 @@ export function explainStoreRestart(inquiry: Inquiry, restart: Restart): Restart
   };
 }
 
-function describeNewName(eventLog: EventLog, { decided, renamed }: Renaming): Sentence[] {
+function describeNewName(eventLog: EventLog, { decided, renamed }: Renaming, opening: string): Sentence[] {
   const name = renamed ? `the new actor name ${actorLabel(eventLog, renamed.actor)}` : "a new actor name";
   const proof = renamed?.event ?? decided;
   return proof
-    ? [reporting(`It writes under ${name}, so a new version cannot be mistaken for an old one.`, proof)]
+    ? [
+        reporting(
+          `${opening} writes under ${name}, so a new version cannot be mistaken for an old one.`,
+          proof,
+        ),
+      ]
     : [];
 }
 
 /** Whether a node that has lost its counter can write safely. Empty when its process has ended before that was known. */
-function nextWriteStages(eventLog: EventLog, { isOver }: Restart, renaming: Renaming): DraftStage[] {
+function describeNextWrite(eventLog: EventLog, { isOver }: Restart, renaming: Renaming): Sentence[] {
   const { renamed, unsafe } = renaming;
-  const stage = (title: string, sentences: readonly Sentence[]): DraftStage[] => [
-    { title, isTrouble: unsafe !== undefined, sentences, lesson: lostCounterLesson },
-  ];
   if (unsafe !== undefined)
-    return stage("Wrote under its old actor name", [
+    return [
       reporting(
-        `Its write of ${truncated(unsafe.key!, labelMax)} is not safe: replicas may mistake it for an earlier write with that name.`,
+        `Its write of ${truncated(unsafe.key!, labelMax)} is not safe: it has the old actor name, so replicas may mistake it for an earlier write.`,
         unsafe,
       ),
       ...(renamed
         ? [reporting(`Later it took the new name ${actorLabel(eventLog, renamed.actor)}.`, renamed.event)]
         : []),
-    ]);
-  const proof = describeNewName(eventLog, renaming);
-  if (proof.length > 0) return stage("Its next write is safe", proof);
-  const rule =
-    "Its writes are safe once it has one. It takes one as soon as a peer tells it of its earlier disk.";
-  return isOver ? [] : stage("Has not written under a new actor name yet", [remark(rule)]);
+    ];
+  const proof = describeNewName(eventLog, renaming, "Its next write is safe: it");
+  if (proof.length > 0 || isOver) return proof;
+  return [
+    remark(
+      "Its writes are safe once it has a new actor name. It takes one as soon as a peer tells it of its earlier disk.",
+    ),
+  ];
 }
 
 const keyNounOf = (groups: readonly GroupCatchUp[]): string => (groups.length > 0 ? "eventual key" : "key");

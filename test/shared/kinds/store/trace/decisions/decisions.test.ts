@@ -161,15 +161,14 @@ it.each(["clock", "disk"])("counts on under a new name when a node has lost its 
     title: "Version vectors of cart",
     conclusion: expect.stringContaining("node-1′ is node-1 under a new actor name."),
   });
-  expect(explanationOf(eventLog, "restarted").stages![2]).toMatchObject({
-    title: "Its next write is safe",
-    text: expect.stringContaining("It writes under the new actor name node-1′"),
+  expect(explanationOf(eventLog, "restarted").stages![1]).toMatchObject({
+    text: expect.stringContaining("Its next write is safe: it writes under the new actor name node-1′"),
     lesson: { id: "18-crash-amnesia" },
   });
 });
 
 const stageOf = (events: readonly RecordedEvent[]) =>
-  explanationOf(EventLog.of(events), "restarted").stages![2]!.title;
+  explanationOf(EventLog.of(events), "restarted").stages![1]!.text;
 
 it("does not call a write safe that a wiped node has made under its old name", async () => {
   const lab = simulatedLab(1, "real");
@@ -180,10 +179,10 @@ it("does not call a write safe that a wiped node has made under its old name", a
   for (const command of ["node.kill", "node.wipe", "node.restart"] as const)
     await by.lab.call(command, { node: "node-1" });
   await lab.pass(5_000);
-  expect(stageOf(await by.events())).toBe("Has not written under a new actor name yet");
+  expect(stageOf(await by.events())).toContain("Its writes are safe once it has a new actor name.");
   await by.lab.call("data.put", { node: "node-1", key: "cart", value: "eggs" });
   const underOldName = JSON.stringify(await by.events()).replaceAll(/\._[0-9a-z]{7}/g, "");
-  expect(stageOf(JSON.parse(underOldName) as RecordedEvent[])).toBe("Wrote under its old actor name");
+  expect(stageOf(JSON.parse(underOldName) as RecordedEvent[])).toContain("Its write of cart is not safe");
 });
 
 it("counts a key of a resumed cluster only if every node has listed all its data without that key", async () => {
