@@ -1,6 +1,8 @@
 /** The waiting messages of a demonstration, under what each node holds of the followed key. */
 import { Fragment, useLayoutEffect } from "react";
 import { beginningOf } from "../../shared/trace/demonstration/steps.ts";
+import { truncated } from "../../shared/text/phrases.ts";
+import { userKeys } from "../../shared/trace/diagram/clocks.ts";
 import { naturalOrder } from "../../shared/trace/event-log.ts";
 import { nodesLabel } from "../../shared/trace/faults/labels.ts";
 import { handPeriod, momentAfter } from "../../shared/trace/hand.ts";
@@ -46,10 +48,13 @@ function Holdings({ node, status, shown }: ShownNode & { readonly shown: ShownKe
       ? []
       : chipsOf(node, shown.copies, shown.owners, numbersAt(eventLog, shown.key, cursor));
   const [now, then] = shown?.isStrong === true ? ["has applied", "had applied"] : ["holds", "held then"];
+  // Among several keys, "holds nothing" would be false.
+  const ofKey =
+    shown !== undefined && userKeys(eventLog, cursor).length > 1 ? ` ${truncated(shown.key, 16)}:` : "";
   return (
     <>
       {!isUp && <Chip tone="danger" text={status} />}
-      {chips.some(({ isLogged }) => !isLogged) && isUp && <Quiet>{isPast ? then : now}</Quiet>}
+      {chips.some(({ isLogged }) => !isLogged) && isUp && <Quiet>{`${isPast ? then : now}${ofKey}`}</Quiet>}
       {chips.map(({ text, tone, keptFor, isLogged, numbers }, index) => (
         <Chip
           key={index}
