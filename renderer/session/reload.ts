@@ -4,7 +4,7 @@ import { labStore, type LabStore } from "../base/store.ts";
 import { chooseSubject } from "../base/subject.ts";
 import type { ViewId } from "../base/view.ts";
 
-const storageKey = "lightcone.subject.1";
+const storageKey = "lightcone.subject.2";
 
 function keptOf({
   session,
@@ -38,7 +38,7 @@ export function keepSubjectOverReloads(viewIds: readonly ViewId[]): void {
     if (session !== kept.session || eventLog.size === 0 || eventLog.first !== kept.first || loading !== null)
       return;
     stop();
-    const { subject, marked, cursor, selection, anchor, keyChoice = "recent" } = kept;
+    const { subject, marked, cursor, selection, anchor, keyChoice } = kept;
     if (subject !== null) chooseSubject(subject, marked);
     labStore.setState({ keyChoice });
     if (cursor !== null) setCursor(cursor);

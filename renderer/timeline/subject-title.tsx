@@ -38,6 +38,8 @@ function toggle(named: NamedKey, drawn: readonly NamedKey[], subject: Subject): 
   drawKeys(keys.map(({ key, isStrong }) => ({ key, isStrong })));
 }
 
+const valueOf = (key: string | null, isStrong?: boolean): string => JSON.stringify([key, isStrong]);
+
 function KeyList({ subject, onDone }: { readonly subject: Subject; readonly onDone: () => void }) {
   const { eventLog } = labStore.getState();
   const keys = useMemo(() => usedKeys(eventLog) as readonly NamedKey[], [eventLog]);
@@ -55,7 +57,6 @@ function KeyList({ subject, onDone }: { readonly subject: Subject; readonly onDo
     story === null || isLesson || keys.length < 2
       ? []
       : listed.filter((each) => rankOf(eventLog, each) !== -1);
-  const valueOf = (key: string | null, isStrong?: boolean) => JSON.stringify([key, isStrong]);
   const item = (label: string, key: string | null, isStrong?: boolean, boxed?: NamedKey) => {
     const isDrawn = boxed && drawn.some((each) => isSameKey(each, boxed));
     return (

@@ -22,7 +22,7 @@ const recentRequestsMax = 200;
 /** In a list, a key without `isStrong` means both keys of its name. */
 export type KeyChoice = "recent" | "all" | readonly { readonly key: Key; readonly isStrong?: boolean }[];
 
-export interface KeyWish {
+interface KeyWish {
   readonly choice: KeyChoice;
   /** Keys that are drawn with their bands whatever the choice is. The first is the subject's. */
   readonly pinned: readonly NamedKey[];

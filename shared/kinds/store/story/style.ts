@@ -3,7 +3,13 @@ import { kindOfKey } from "../../../trace/keys/kind.ts";
 import { messageLabel, readValues } from "../../../pictures/story/labels.ts";
 import { type Ends, plainStyle, type StoryStyle } from "../../../pictures/story/style.ts";
 import type { Arrow } from "../../../pictures/story/types.ts";
-import { carriedBy, heldAt, storedValues, type Values } from "../../../pictures/story/values.ts";
+import {
+  carriedBy,
+  heldAt,
+  storedValues,
+  type ValueLook,
+  type Values,
+} from "../../../pictures/story/values.ts";
 import { writtenMessageLabel } from "../../../pictures/story/written.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
@@ -76,7 +82,7 @@ export const storeStyle: StoryStyle = {
     until,
     newFrom,
     isStrong = kindOfKey(eventLog, key) === "strong",
-    look = undefined,
+    look?: ValueLook,
   ) => ({
     ...(isStrong
       ? withLoggedValues(eventLog, key, until, strongValues(eventLog, key, until, newFrom, look), look)

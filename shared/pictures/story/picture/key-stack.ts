@@ -8,7 +8,7 @@ const keyGap = 0.08;
 export const stripesMax = 5;
 
 /** In multiples of the font size. */
-export interface KeyStack {
+interface KeyStack {
   readonly height: number;
   /** By the name of a key: how far the middle of its bands lies below the line of the lane. */
   readonly offsets: ReadonlyMap<string | undefined, number>;

@@ -39,6 +39,8 @@ function partOf(drawn: RowPicture, { key, isStrong, name }: StoryKey): RowPictur
   };
 }
 
+const namesOf = (keys: readonly StoryKey[]) => keys.map(({ key, isStrong }) => `${isStrong} ${key}`).sort();
+
 function* choiceFlaws({ story, row }: RowPicture, { locals }: Truth): Generator<string> {
   const own = locals.filter(
     (each) =>
@@ -49,7 +51,6 @@ function* choiceFlaws({ story, row }: RowPicture, { locals }: Truth): Generator<
   );
   const recent = own.map((each) => `${fields(each)["consistency"] === "strong"} ${each.key}`).toReversed();
   const wanted = [...new Set([`${row.subject.isStrong} ${row.subject.key}`, ...recent])];
-  const namesOf = (keys: readonly StoryKey[]) => keys.map(({ key, isStrong }) => `${isStrong} ${key}`).sort();
   const banded = namesOf(story.keys!.filter(({ hasBands }) => hasBands));
   if (banded.join() !== wanted.slice(0, 4).sort().join()) yield `keys with bands: ${banded.join()}`;
   if (row.id === "whole" && namesOf(story.keys!).join() !== wanted.sort().join()) yield "keys: not all";
