@@ -1277,6 +1277,7 @@ export type CommandParams = {
           membership?: boolean | undefined;
           detail?: "everything" | "messages" | "story" | undefined;
           clocks?: "events" | "off" | "versions" | undefined;
+          eventClock?: "diagram" | "node" | undefined;
           episodes?:
             | {
                 title: string;

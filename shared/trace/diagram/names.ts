@@ -23,7 +23,7 @@ export const clockWords: Readonly<Record<EventClock, ClockWords>> = {
   node: {
     name: "node's clock",
     title: "Node's clock",
-    counts: "all events, including gossip",
+    counts: "every event, drawn or not",
     order: "the true order",
   },
 };
