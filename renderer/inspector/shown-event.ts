@@ -69,7 +69,7 @@ export function shownEvent(
   const name = nameOf(eventLog, story, mark, event);
   const lane = laneName(eventLog, event.node);
   const isCounted = isOfNode(event) && readerOf(eventLog).seesInside;
-  const stamped = isCounted ? (mark?.lead ?? event) : event;
+  const stamped = isCounted ? (mark?.events[0] ?? event) : event;
   const isUncounted = eventClock !== null && isCounted && diagramClockOf(eventLog, event) === null;
   return {
     event,

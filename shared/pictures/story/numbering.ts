@@ -41,7 +41,10 @@ export function clockInUse({ eventClock }: Story, selected: readonly Mark[]): Ev
   return selected.every(({ diagramClock }) => diagramClock !== undefined) ? eventClock : "node";
 }
 
-/** `selected`: the marks that it is compared with. */
+/**
+ * The node's clock is that of the step's first event, because the lead may depend on the view. `selected`: the marks that
+ * it is compared with.
+ */
 export function clockOfMark(
   story: Story,
   mark: Mark,
@@ -50,7 +53,7 @@ export function clockOfMark(
   const name = clockInUse(story, [mark, ...selected]);
   return {
     name,
-    clock: name === null ? mark.clock : name === "diagram" ? mark.diagramClock! : (mark.lead.clock ?? {}),
+    clock: name === null ? mark.clock : name === "diagram" ? mark.diagramClock! : (mark.events[0]!.clock ?? {}),
   };
 }
 

@@ -90,7 +90,7 @@ function falseOrders(session: Recording, eventLog: EventLog, story: Story): stri
   const marks = draw.shuffled(story.marks).slice(0, 60);
   const byNode: Story = { ...story, eventClock: "node" };
   return marks.flatMap((a) => [
-    ...(textOf(clockOfMark(byNode, a).clock) === textOf(a.lead.clock ?? {})
+    ...(textOf(clockOfMark(byNode, a).clock) === textOf(a.events[0]!.clock ?? {})
       ? []
       : [`node's clock: ${nameOf(a)}`]),
     ...marks
