@@ -495,7 +495,8 @@ export const labEvents = {
   "hand-mode": { on: boolean },
   /**
    * A waiting message was chosen. `message` is its type, and `messageId` the field `message` of its "send". It was the
-   * `nth` oldest of that type and key on its link.
+   * `nth` oldest of that type and key on its link. `restored`: nobody chose it. In the session that is being repeated,
+   * it had gone by itself.
    */
   "hand-choice": {
     choice: oneOf("deliver", "drop", "duplicate"),
@@ -507,6 +508,7 @@ export const labEvents = {
     nth: number,
     key: optional(text),
     request: optional(text),
+    restored: mark,
   },
   /** A message waits to be chosen from now on. The fields are those of `byHand.waiting` in the lab's state. A second event with its `id` changes its `label`. */
   waiting: {

@@ -16,7 +16,8 @@ export function deliverySteps(events: readonly RecordedEvent[]): TimedStep[] {
   const acts = events.filter(({ node, name }) => node === labLane && name.startsWith("hand-"));
   const steps = acts.flatMap((event, index) => {
     const action = actionOf(event, acts[index + 1]);
-    return action === null ? [] : [{ at: event.at, actions: [action] }];
+    const isRestored = detailOf(event, "hand-choice").restored;
+    return action === null ? [] : [{ at: event.at, actions: [action], ...withoutAbsent({ isRestored }) }];
   });
   if (!endsHeld(events)) return steps;
   // A run cannot end while its timers stand.

@@ -23,6 +23,7 @@ import { EventLog, lowerBound, type Moment, timeOrder } from "../../trace/event-
 import type { Outline } from "../../trace/outline/types.ts";
 import { justBefore } from "../../trace/search/subject.ts";
 import { endsHeld } from "./deliveries.ts";
+import { withEarlyHolds } from "./early-hold.ts";
 import type { Parts } from "./forms.ts";
 import { HandEvents } from "./hand-events.ts";
 import type { Request } from "./requests.ts";
@@ -115,7 +116,9 @@ function repetitionOf(all: readonly RecordedEvent[], begins: readonly Moment[], 
   const spread = spreadOut(events, begins);
   const { parts, notes } = sessionParts(new HandEvents().add(spread), { name: "" }, true);
   if (notes[0] !== undefined) throw unrepeatable(notes[0]);
-  const timed = endingHeld(parts, spread.at(-1)!.at + 0.5);
+  const held = endingHeld(parts, spread.at(-1)!.at + 0.5);
+  const timed = withEarlyHolds(held, spread);
+  const endsInFlight = !endsHeld(parts.events) && !timed.includes(held.at(-1)!);
   const acts = timed.flatMap((each, index): Act[] => {
     const [from, to] = [each, timed[index + 1]].map((one) =>
       lowerBound(spread, ({ at }) => at < (one?.at ?? Infinity)),
@@ -124,6 +127,7 @@ function repetitionOf(all: readonly RecordedEvent[], begins: readonly Moment[], 
     const common = {
       step: Math.min(step, stepAt(moment, begins)),
       after: justBefore(moment.at),
+      ...withoutAbsent({ isRestored: each.isRestored }),
       isOvertaken: (each.request?.answeredAt ?? each.endedAt ?? 0) > (timed[index + 1]?.at ?? Infinity),
     };
     const partition = isOfNetwork(each.actions[0]!) ? partitionIn(events.slice(from, to)) : null;
@@ -147,7 +151,7 @@ function repetitionOf(all: readonly RecordedEvent[], begins: readonly Moment[], 
     acts,
     recorded: EventLog.of(events.toSorted((a, b) => a.id - b.id)),
     endsAt: begins[step]?.at ?? events.at(-1)!.at,
-    tellsWaiting: all.some((event) => isLab(event, "waiting")),
+    tellsWaiting: !endsInFlight && all.some((event) => isLab(event, "waiting")),
   };
 }
 
@@ -189,14 +193,7 @@ function untilEndOf(
 /** The steps of the saved scenario, with a `hold` in force at their end. */
 function endingHeld({ timed, events }: Parts, end: number): TimedStep[] {
   // A scenario that ends by hand releases the messages in its last step.
-  const steps = endsHeld(events) ? timed.slice(0, -1) : [...timed, { at: end, actions: [hold] }];
-  // The messages of a request that was open when the mode began must not run ahead.
-  for (let index = steps.length - 1; index > 0; index--) {
-    const [before, held] = [steps[index - 1]!, steps[index]!];
-    if (held.actions[0]!.name === "hold" && (before.request?.answeredAt ?? 0) > held.at)
-      steps.splice(index - 1, 2, { ...held, at: before.at }, before);
-  }
-  return steps;
+  return endsHeld(events) ? timed.slice(0, -1) : [...timed, { at: end, actions: [hold] }];
 }
 
 /** A scenario has only the cut links of a partition, and the title of its step tells its kind. */

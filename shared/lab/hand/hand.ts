@@ -106,7 +106,7 @@ export class Hand {
     if (on) yield* this.#runBackground();
   }
 
-  *choose(choice: Choice, id: number): Job {
+  *choose(choice: Choice, id: number, origin: { readonly restored?: true } = {}): Job {
     this.checkIdle();
     const { waiting } = this;
     const chosen = waiting.find((each) => each.id === id);
@@ -127,6 +127,7 @@ export class Hand {
       to,
       nth,
       ...withoutAbsent({ key, request }),
+      ...origin,
     });
     this.#mailbox[choice](id);
     this.#cluster.onChange();

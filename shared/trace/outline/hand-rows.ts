@@ -73,7 +73,8 @@ export class HandRows implements Watcher {
   #takeAct(act: RecordedEvent): void {
     const { name, detail } = typed(act);
     const row = (title: string) => rowOf("hand", act, title, this.#followed.value);
-    if (name === "hand-choice") this.#choose(act);
+    if (name === "hand-choice" && detail.restored === true) this.#acting.value = "";
+    else if (name === "hand-choice") this.#choose(act);
     else if (name === "hand-all") this.#add(row("deliver all"));
     else if (name === "hand-pass") this.#add(row("let time pass"));
     else if (name === "hand-mode") {

@@ -56,6 +56,24 @@ it("ends a generated demonstration as its original did", async () => {
   expect((await playContinued(await realLab(), 1)).difference).toBeNull();
 });
 
+it("continues when the mode began while an acknowledgement was in flight", async () => {
+  const lab = await realLab();
+  const by = new Instructor(lab);
+  await lab.call("cluster.new", { nodes: 2, load: 0 });
+  await lab.call("link.set", {
+    from: "node-2",
+    to: "node-1",
+    settings: { latency: { kind: "constant", ms: 60_000 } },
+  });
+  await lab.call("data.put", { node: "node-1", key: "cart", value: "bread", w: 1 });
+  await lab.until(async () => expect((await lab.truthAt("node-2")).keys.size).toBe(1));
+  await lab.call("hand.set", { on: true });
+  const titles = await titlesIn(lab);
+  await by.put(2, "milk");
+  await lab.call("hand.continue", { step: titles.length });
+  expect([await titlesIn(lab), await by.waiting()]).toEqual([titles, ["ack 2>1"]]);
+});
+
 it("keeps the winner of last-write-wins when a pause was longer than the skew of a clock", async () => {
   const lab = await realLab();
   const by = new Instructor(lab);

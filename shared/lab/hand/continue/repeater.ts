@@ -14,7 +14,7 @@ import { plural } from "../../../text/phrases.ts";
 import { EventLog } from "../../../trace/event-log.ts";
 import type { LabCluster } from "../../cluster.ts";
 import { sendRequest } from "../../requests.ts";
-import type { Hand } from "../hand.ts";
+import { type Hand, isNamed } from "../hand.ts";
 import { answerFacts, differences, labelsFor, nodeFacts, stampFacts, waitingFacts } from "./facts.ts";
 import { apartMs, isOfNetwork, onNetwork, performerOf } from "./performers.ts";
 import type { Act, Attempt, Fact, RepeatedCall, Repetition } from "./types.ts";
@@ -122,8 +122,12 @@ export class Repeater {
     if (tellsWaiting) this.#hand.relabel(labelsFor(repeated, recorded));
   }
 
-  async #perform({ action, request, partition, pace, isOvertaken }: Act): Promise<void> {
+  async #perform({ action, request, partition, pace, isRestored, isOvertaken }: Act): Promise<void> {
     const [cluster, hand] = [this.#cluster, this.#hand];
+    if (isRestored && (action.name === "deliver" || action.name === "drop")) {
+      const found = hand.waiting.filter((each) => isNamed(action.value, each))[(action.value.nth ?? 1) - 1];
+      return found && cluster.run(hand.choose(action.name, found.id, { restored: true }));
+    }
     if (pace !== undefined && pace !== cluster.tempo.pace)
       await cluster.tempo.setPace(pace, { restored: true });
     const perform =

@@ -31,7 +31,7 @@ export interface Repetition {
   readonly recorded: EventLog;
   /** When that step ends. */
   readonly endsAt: TimeMs;
-  /** False for recordings of 0.8.0, which do not say what waited. */
+  /** False for recordings of 0.8.0, which do not say what waited, and for a step after which messages were in flight. */
   readonly tellsWaiting: boolean;
 }
 
@@ -47,6 +47,8 @@ export interface Act {
   readonly partition?: PartitionRequest;
   /** For a put, get or delete. */
   readonly request?: RepeatedCall;
+  /** For the choice of a message: in the recording it went by itself. One that does not wait is left alone. */
+  readonly isRestored?: true;
   /** It was still under way when the next act began. */
   readonly isOvertaken: boolean;
 }

@@ -1,5 +1,7 @@
 /** Continuing a demonstration in the simulated lab. */
 import { expect, it } from "vitest";
+import type { CommandParams } from "../../../../shared/contract/contract.ts";
+import { drawFrom } from "../../../../shared/draw.ts";
 import type { Source } from "../../../../shared/contract/source.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { detailOf } from "../../../../shared/events/typed.ts";
@@ -79,6 +81,43 @@ it("adds no row for the slow motion that it restores", async () => {
   const first = rows();
   await lab.call("hand.continue", {});
   expect([rows(), lab.state().pace]).toEqual([first, "slow"]);
+});
+
+const caughtClusters: Record<string, CommandParams<"cluster.new">> = {
+  "three nodes": { nodes: 3 },
+  "a forwarded request": { nodes: 5 },
+  "last write wins": { nodes: 3, replication: { conflicts: { "": "last-write-wins" } } },
+  "the register": { nodes: 3, kind: "register" },
+};
+
+it.each(Object.keys(caughtClusters))("continues when the mode began during a request: %s", async (name) => {
+  for (const seed of sweepSeeds(24, 4)) {
+    const [lab, draw] = [simulatedLab(seed), drawFrom(seed)];
+    const by = new Instructor(lab);
+    await lab.call("cluster.new", { ...caughtClusters[name], load: 0 });
+    await lab.call("data.put", { node: "node-1", key: "cart", value: "tea" });
+    await lab.wait(5_000);
+    for (let count = draw.between(1, 2); count > 0; count--) {
+      const request = { node: `node-${draw.between(1, 3)}`, key: "cart" };
+      const sent = draw.chance(0.7)
+        ? lab.send("data.put", { ...request, value: `early ${count}` })
+        : lab.send("data.get", request);
+      sent.catch(() => undefined);
+      await lab.wait(draw.between(10, 1_200));
+    }
+    await lab.call("hand.set", { on: true });
+    const shown = async () => ({ seed, titles: await titlesIn(lab), waiting: (await by.waiting()).sort() });
+    const first = await shown();
+    // The second round repeats a repetition.
+    for (let round = 0; round < 2; round++) {
+      await by.put(2, "milk");
+      await by.deliverAll();
+      await lab.call("hand.continue", { step: first.titles.length });
+      expect(await shown()).toEqual(first);
+    }
+    await lab.call("hand.continue", { from: { session: "session-1" } });
+    await lab.call("hand.continue", { from: { session: "session-1" }, step: 2 });
+  }
 });
 
 it("repeats a long wait among replicas that differ, and repairs them afterwards", async () => {
