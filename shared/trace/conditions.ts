@@ -197,7 +197,7 @@ export function conditionsOf(events: readonly TraceEvent[], span?: Span, first?:
   }
   const all: Condition[] = [...found.values()];
   if (skipped > 0)
-    all.push({ kind: "skipped", words: `${counted(skipped, "request")} skipped`, periods: [] });
+    all.push({ kind: "skipped", words: `${counted(skipped, "request")} of the load not sent`, periods: [] });
   return all.sort((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
 }
 

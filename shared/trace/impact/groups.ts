@@ -67,4 +67,5 @@ export function countAt({ byState }: Figures, { state, nodes }: NodeGroup): Requ
 export const groupLabel = (
   { nodes, zone, remark }: NodeGroup,
   name = zone === undefined ? nodesLabel(nodes) : `zone ${zone}`,
-): string => (remark === null ? name : `${name} (${remark})`);
+): string =>
+  remark === null ? name : `${name} (${remark === "while running" ? "outside the outage" : remark})`;

@@ -61,7 +61,7 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return `The request “${sentTitle(event)}” ${end} after ${duration(detail.ms ?? 0)} and ${plural(attempts.length, "attempt")}.`;
     }
     case "load-skipped":
-      return `The load skipped ${plural(detail.count ?? 0, "request")}, because too many were in flight or the lab was late.`;
+      return describeUnsent(detail.count ?? 0);
     case "settings":
       return settingsSentence(detail);
     case "compare":
@@ -173,3 +173,6 @@ function settingsSentence(settings: DetailOf<"settings">): string {
 /** The actions of a scenario's step. Where a note is followed by other actions, its full stop is left out. */
 export const stepText = (detail: Detail = {}): string =>
   (fieldOf({ detail }, "words") ?? "step").replaceAll(".,", ",");
+
+export const describeUnsent = (count: number): string =>
+  `The load did not send ${plural(count, "request")}, because too many were in flight or the lab was late.`;

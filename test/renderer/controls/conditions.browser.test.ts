@@ -36,7 +36,7 @@ it("states them in the bar, the form, the statistics and the list of recordings"
 
   await running.call("node.pause", { node: "node-3" });
   await command(page, "Load: 100 operations a second");
-  await bar.getByText(/\d requests skipped/).waitFor();
+  await bar.getByText(/\d not sent/).waitFor();
   await running.call("load.set", { running: false });
   await running.call("session.save", { name: "Paused" });
 

@@ -31,7 +31,9 @@ it("sends a dead node its share", async () => {
 it("skips only the requests of a paused node, and counts them", async () => {
   const lab = await loaded("node.pause", "all");
   const { ok, skipped = 0 } = lab.state().load;
-  expect(describeConditions(conditionsOf(lab.recorded()))).toContain(`${skipped} requests skipped`);
+  expect(describeConditions(conditionsOf(lab.recorded()))).toContain(
+    `${skipped} requests of the load not sent`,
+  );
   expect(ok + skipped + inFlightMax).toBe(300);
   expect(ok / 300).toBeCloseTo(2 / 3, 0.7);
 });

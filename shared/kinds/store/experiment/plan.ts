@@ -88,7 +88,7 @@ export function* planSession({ name, source, pages, note }: Session): Work<Plann
     note,
     !events.some((event) => fieldOf(event, "outcomes") !== undefined) &&
       "This older recording may lack requests to a node that was down or paused.",
-    skipped > 0 && `The load had skipped ${counted(skipped, "request")}. Skipped requests are not played.`,
+    skipped > 0 && `The load had not sent ${counted(skipped, "request")}. Unsent requests are not played.`,
     timed.some(({ at }, index) => (timed[index + 1] ?? events.at(-1)!).at - at > pauseMsMax) &&
       `Pauses without a request or a fault are shortened to ${duration(pauseMsMax)}.`,
     events.some((event) => event.name === "raft-role") &&

@@ -153,10 +153,10 @@ it("never lists a dead node among the running ones, also if the load avoids it",
   served(4, "C", false);
   const parts = tableOfRow(rows()[0]!)!.rows.filter(({ isPart }) => isPart);
   expect([...parts, ...compared().sections[0]!.rows].map(({ label }) => label)).toEqual([
-    "at B (while running)",
+    "at B (outside the outage)",
     "at C (running)",
     "failed in total, of 2 requests",
-    "failed at B (while running), of 1 request",
+    "failed at B (outside the outage), of 1 request",
     "failed at the others (running), of 1 request",
   ]);
 });
@@ -194,11 +194,11 @@ it("never counts a second dead node among the others", () => {
     [...parts, ...compared().sections[0]!.rows].map(({ label, cells }) => `${label}: ${cells.at(-1)!.text}`),
   ).toEqual([
     "at A, B (down): 2 of 2",
-    "at B (while running): 0 of 1",
+    "at B (outside the outage): 0 of 1",
     "at C (running): 0 of 1",
     "failed in total, of 4 requests: 50 %",
     "failed at A, B (down), of 2 requests: 100 %",
-    "failed at B (while running), of 1 request: 0 %",
+    "failed at B (outside the outage), of 1 request: 0 %",
     "failed at the others (running), of 1 request: 0 %",
   ]);
 });
