@@ -39,7 +39,7 @@ export function describeKeys(rows: Episode["rows"]): string {
 function describeGroup(eventLog: EventLog, { rows, example, kind }: Episode): string[] {
   if (rows.length === 1) return [];
   const shown = `The example below is “${describeRow(example)}”.`;
-  if (kind === "load" || kind === "demonstration") return [shown];
+  if (kind === "load" || kind === "demonstration" || kind === "task") return [shown];
   const times = [...new Set([rows[0]!, rows.at(-1)!].map(({ at }) => describeMoment(eventLog, at)))];
   const when = times.length === 1 ? ` at ${times[0] || "unknown times"}` : ` between ${times.join(" and ")}`;
   const outcomes = byOutcome(rows).map((same) => `${withCommas(same.length)} with “${same[0]!.outcome}”`);

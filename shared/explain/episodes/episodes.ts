@@ -259,7 +259,7 @@ function uneventfulOf(eventLog: EventLog, ofRows: readonly Episode[]): Episode[]
   const disks = ofRows.filter(
     ({ kind, example }) => kind === "fault" && example.events.some((id) => isDiskFault(eventLog.event(id))),
   );
-  const requests = ofRows.filter(({ kind }) => ["request", "load", "demonstration"].includes(kind));
+  const requests = ofRows.filter(({ kind }) => ["request", "load", "demonstration", "task"].includes(kind));
   return [...disks, ...(requests.length > 0 ? requests : ofRows).slice(0, pagesMax.requests)];
 }
 

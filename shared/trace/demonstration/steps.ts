@@ -18,6 +18,7 @@ export interface DemonstrationStep {
 const chosenKinds: ReadonlySet<RowKind> = new Set([
   "request",
   "demonstration",
+  "task",
   "fault",
   "membership",
   "hand",

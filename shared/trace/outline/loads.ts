@@ -1,5 +1,5 @@
 /**
- * The rows that hold many requests: each run of the load, and each demonstration.
+ * The rows that hold many requests: each run of the load, each demonstration, and each task of a node.
  *
  * The workload of a scenario and the clients of other programs leave no mark on their requests. They are a load when
  * they come faster than anybody clicks. A request that a step of the scenario names is never folded.
@@ -25,6 +25,8 @@ const stallMs = 6_000;
 /** The writes of a demonstration are sent within this time. */
 const demonstrationMs = 20_000;
 
+type Source = "marked" | "unmarked" | "demonstration" | "task";
+
 interface Load {
   readonly row: OutlineRow;
   readonly requests: number;
@@ -35,7 +37,7 @@ interface Load {
 function draftOf({ row, requests, failed, last }: Load): Draft {
   const word = (): OutlineRow => ({
     ...reaching(row, last),
-    title: `${row.title}: ${counted(requests, row.kind === "load" ? "request" : "write")}`,
+    title: `${row.title}: ${counted(requests, row.kind === "demonstration" ? "write" : "request")}`,
     ...(failed > 0 && { outcome: `${withCommas(failed)} failed` }),
     failed,
     rows: [],
@@ -56,7 +58,7 @@ export class Loads {
   readonly #kind: RequestReader;
   readonly #cluster: RecordedEvent | undefined;
   readonly #loads: Table<string, Load>;
-  readonly #latest: Table<"marked" | "unmarked" | "demonstration", string>;
+  readonly #latest: Table<Source, string>;
   readonly #isRunning: Cell<boolean>;
   /** The keys that the demonstration has yet to write. */
   readonly #announced: Cell<readonly string[]>;
@@ -128,6 +130,9 @@ export class Loads {
 
   /** The row that a new request is folded into. `fold` is called for earlier ones that turn out to belong to it. */
   parentOf(asked: RecordedEvent, fold: (earlier: RecordedEvent, parent: string) => void): string | undefined {
+    const task = this.#kind.taskOf?.(asked);
+    if (task !== undefined)
+      return (task.isFirst ? undefined : this.#latest.get("task")) ?? this.#begin("task", asked, task.title);
     if (this.#isByHand(asked)) return undefined;
     const isUnmarked = this.#isRunning.value && !hasMarkedLoad(this.#cluster);
     if (this.#kind.isOfLoad(asked, this.#latest.all.has("marked")) || (isUnmarked && looksLikeOldLoad(asked)))
@@ -168,10 +173,10 @@ export class Loads {
     return consume(this.#stepWords, keyAsked(asked) ?? type ?? oldWordsOf(this.#kind.title(asked))[0]!);
   }
 
-  #begin(source: "marked" | "unmarked" | "demonstration", event: RecordedEvent, title?: string): string {
+  #begin(source: Source, event: RecordedEvent, title?: string): string {
     const isOfScript = source === "unmarked" && !this.#isScenario.value;
     const row =
-      source === "demonstration"
+      source === "demonstration" || source === "task"
         ? rowOf(source, event, title ?? "Demonstration")
         : { ...rowOf("load", event, "Load"), ...(isOfScript && { chosenAt: event.at }) };
     const load = { row, requests: 0, failed: 0, last: event.at };

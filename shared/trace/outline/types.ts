@@ -9,6 +9,8 @@ export type RowKind =
   /** Many requests in one row: those of a load, or the lab's own writes for a demonstration. */
   | "load"
   | "demonstration"
+  /** The requests that a node has made itself for one command, such as the restore of a snapshot. */
+  | "task"
   /** A fault or its end: a kill, a restart, a cut, a heal, a wiped disk, a crash. */
   | "fault"
   /** A node was added or removed. */
@@ -61,7 +63,7 @@ export interface OutlineRow {
   readonly rows?: readonly OutlineRow[];
   /** How many more it holds than `rows` lists. Of very many, the oldest and the newest are listed. */
   readonly leftOut?: number;
-  /** Of a load or a demonstration: how many of its requests have failed, listed or not. */
+  /** Of a load, a demonstration or a task: how many of its requests have failed, listed or not. */
   readonly failed?: number;
   /** Of a fault that has met requests: what the clients saw before, during and after it. */
   readonly impact?: FaultImpact;
@@ -108,4 +110,8 @@ export interface RequestReader {
   readonly isOfLoad: (asked: RecordedEvent, hadLoad: boolean) => boolean;
   /** Recognises the requests and faults of a demonstration that the lab has not announced. */
   readonly isOfDemonstration?: (event: RecordedEvent) => boolean;
+  /** For a request that a node has made itself: the title of the task that it serves, and whether it begins that task. */
+  readonly taskOf?: (
+    asked: RecordedEvent,
+  ) => { readonly title: string; readonly isFirst: boolean } | undefined;
 }

@@ -26,6 +26,12 @@ it("finds a request that nobody has sent", () => {
   expect(unasked("request", { key: "" }, sent)).toBe(1);
 });
 
+it("allows one row for a restore, and no request", () => {
+  const sent: Sent[] = [{ name: "snapshot.restore", params: { id: "1-a" } }];
+  expect([1, 2].map((rows) => unasked("task", {}, sent, rows))).toEqual([0, 1]);
+  expect(unasked("request", { key: "cart" }, sent)).toBe(1);
+});
+
 it("finds an action that nobody has taken", () => {
   const pace = { node: "lab", name: "pace" };
   expect(unasked("note", pace, [{ name: "hand.continue", params: {} }])).toBe(1);

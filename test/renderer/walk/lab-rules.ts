@@ -50,15 +50,15 @@ export function judgeOutline(
   eventOf: (id: number) => RecordedEvent | undefined,
   sent: readonly Sent[],
 ): Finding[] {
-  const requests = sent.filter(({ name }) => /^(data|raft|snapshot)\.|^node\.call/.test(name));
+  const requests = sent.filter(({ name }) => /^(data|raft)\.|^snapshot\.take|^node\.call/.test(name));
   const left = new Map<unknown, number>();
   for (const { params } of requests) left.set(params["key"], (left.get(params["key"]) ?? 0) + 1);
+  let restores = sent.filter(({ name }) => name === "snapshot.restore").length;
   const isUnasked = ({ kind, events, subject }: OutlineRow): boolean => {
     const event = eventOf(events[0]!);
     if (event === undefined) return false;
+    if (kind === "task") return restores-- <= 0;
     if (kind === "request") {
-      // A restore writes like a client.
-      if (sent.some(({ name }) => name === "snapshot.restore")) return false;
       const key = left.has(subject.key) ? subject.key : undefined;
       return left.set(key, (left.get(key) ?? 0) - 1).get(key)! < 0;
     }

@@ -648,6 +648,7 @@ function clientRequestOf(id: RequestId, request: DataRequest): ClientRequest {
       name !== "isLoad" &&
       name !== "client" &&
       name !== "attempt" &&
+      name !== "restore" &&
       name !== "queuedMs"
     )
       asked[name] = request[name as keyof DataRequest];

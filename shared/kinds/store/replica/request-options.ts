@@ -26,6 +26,8 @@ export class RequestOptions {
     if (request.kind !== "data" && request.kind !== "strong") return;
     if (request.kind === "data" && !isOfLoad(request)) this.#unanswered.add(id);
     const detail = request.kind === "data" ? dataDetail(request) : strongDetail(request.asked, request.token);
+    if (request.restore !== undefined)
+      return void this.#details.set(id, { ...detail, restore: request.restore });
     if (detail === null) return;
     if (detail["action"] === "campaign" || detail["action"] === "recover")
       this.#ordered.push({ at, type: "local", op: "consensus", name: "ordered", clock: null, detail });

@@ -82,7 +82,10 @@ export type DataRequest = Omit<ClientRequest, "id"> & {
   readonly client?: string;
   readonly attempt?: { readonly id: string };
   readonly queuedMs?: number;
-};
+} & OfRestore;
+
+/** `restore`: no client has sent the request. It is a part of restoring the cluster snapshot with this id. */
+export type OfRestore = { readonly restore?: string };
 
 export type StoreRequest =
   | ({ readonly kind: "data" } & DataRequest)
@@ -92,7 +95,7 @@ export type StoreRequest =
   | ({ readonly kind: "call" } & TableCall)
   /** A query of a module, for a host that does not read the tables itself. */
   | ({ readonly kind: "query" } & TableQuery)
-  | { readonly kind: "strong"; readonly asked: StrongAsk; readonly token?: string | undefined };
+  | ({ readonly kind: "strong"; readonly asked: StrongAsk; readonly token?: string | undefined } & OfRestore);
 
 /** The outcome of each kind of request. */
 export interface StoreOutcomes {

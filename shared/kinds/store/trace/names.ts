@@ -63,6 +63,8 @@ export const storeEvents = {
      * the context and the `dots` that the coordinator `has`.
      */
     stale,
+    /** In a lab: no client has sent it. It is a part of restoring the cluster snapshot with this id. */
+    restore: optional(text),
   },
   /** What the store adds to a reply. `hash` is its causal hash. A strong one names its entry, and the key's version. */
   reply: {

@@ -113,6 +113,8 @@ export const raftEvents = {
     /** On a lab's real nodes: the request as the action of a scenario, if there is one. */
     action: optional(text),
     options: optional(record(json)),
+    /** As in "request". */
+    restore: optional(text),
   },
   /** The response to a "raft-request" has left. `definite`: it has failed, and certainly had no effect. */
   "raft-reply": { request: text, ok: boolean, error: optional(text), definite: optional(boolean), decided },

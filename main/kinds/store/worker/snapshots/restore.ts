@@ -96,7 +96,7 @@ export class Restore {
     const wanted = await this.#read(catalogue, catalogue.manifest(this.#id));
     await this.#checkValues(wanted);
     this.#phase = "comparing";
-    this.#before = await takeSnapshot(this.#node, `before restoring ${this.#id}`);
+    this.#before = await takeSnapshot(this.#node, `before restoring ${this.#id}`, { restore: this.#id });
     const present = await this.#read(await Catalogue.read(messenger), this.#before);
     const keys: KeyChange[] = [];
     await this.#inSlices(keysOfBoth(wanted.keys, present.keys), (key) => {
@@ -154,7 +154,7 @@ export class Restore {
 
   async #writeStrong(write: StrongChange["write"]): Promise<void> {
     this.#stop.signal.throwIfAborted();
-    await askStrong(this.#node.host, write);
+    await askStrong(this.#node.host, write, undefined, { restore: this.#id });
   }
 
   /** The node serves its clients between the slices. */
@@ -192,7 +192,10 @@ export class Restore {
 
   async #request(request: Omit<ClientRequest, "id">): Promise<OperationResult> {
     const outcome = await new Promise<OperationOutcome>((resolve) =>
-      this.#node.host.ask<OperationOutcome>({ kind: "data", ...request, consistency: "eventual" }, resolve),
+      this.#node.host.ask<OperationOutcome>(
+        { kind: "data", ...request, consistency: "eventual", restore: this.#id },
+        resolve,
+      ),
     );
     if (outcome.ok) return outcome.result;
     const { code, message } = outcome.error;

@@ -5,6 +5,7 @@ import {
   groupSources,
   uncoveredOwners,
 } from "../../../../../shared/kinds/store/cluster-snapshots/content.ts";
+import type { OfRestore } from "../../../../../shared/kinds/store/replica/types.ts";
 import { listed } from "../../../../../shared/text/listed.ts";
 import { type Manifest, sealed } from "../../storage/cluster-snapshots/manifest.ts";
 import { HttpError } from "../../../../worker/http/http.ts";
@@ -14,9 +15,13 @@ import type { Messenger } from "../messenger.ts";
 import type { SnapshotNode } from "./snapshot-node.ts";
 
 /** Rejects with HttpError, and then leaves no part on the nodes in reach. */
-export async function takeSnapshot(taker: SnapshotNode, note: string): Promise<Manifest> {
+export async function takeSnapshot(
+  taker: SnapshotNode,
+  note: string,
+  origin: OfRestore = {},
+): Promise<Manifest> {
   const { messenger, subject } = taker;
-  const id = `${await newEpoch(taker)}-${randomBytes(4).toString("hex")}`;
+  const id = `${await newEpoch(taker, origin)}-${randomBytes(4).toString("hex")}`;
   try {
     const manifest = await storeParts(taker, id, note);
     const seals = manifest.parts.map(async ({ node }) => {
@@ -32,12 +37,12 @@ export async function takeSnapshot(taker: SnapshotNode, note: string): Promise<M
 }
 
 /** It reads from every group first. So this node's part has all strong writes that were acknowledged before. */
-async function newEpoch({ host, subject }: SnapshotNode): Promise<number> {
+async function newEpoch({ host, subject }: SnapshotNode, origin: OfRestore): Promise<number> {
   try {
     await askStrong(host, { kind: "get", key: "" });
     const others = subject.replica.strong.charter!.groups.slice(1);
     await Promise.all(others.map(({ from }) => askStrong(host, { kind: "get", key: from })));
-    return (await askStrong(host, { kind: "cluster-snapshot" })).result as number;
+    return (await askStrong(host, { kind: "cluster-snapshot" }, undefined, origin)).result as number;
   } catch (error) {
     if (!(error instanceof HttpError)) throw error;
     throw notTaken(

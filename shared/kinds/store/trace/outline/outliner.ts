@@ -38,6 +38,15 @@ export const storeOutliner: Outliner = {
   outcome: keyOutcome,
   isOfLoad: plainOutliner.isOfLoad,
   isOfDemonstration,
+  taskOf(asked) {
+    const { restore } = detailOf(asked, "request", "raft-request");
+    if (restore === undefined) return undefined;
+    // A restore begins with a snapshot of the present.
+    return {
+      title: `Restore of snapshot ${restore}`,
+      isFirst: detailOf(asked, "raft-request").type === "snapshot",
+    };
+  },
   names: new Set([
     ...plainOutliner.names,
     ...carriers,

@@ -46,6 +46,14 @@ it("takes and collects a snapshot, restores it into a smaller cluster, and undoe
   await button("Undo the restore…").click();
   await button("Restore").click();
   await expect.poll(values).toEqual([]);
+  const ofRequests = async () =>
+    outlineOf(EventLog.of(await running.recorded()))
+      .rows.filter(
+        ({ kind, title }) => kind === "task" || (kind === "request" && !/^read cart.* node-2$/.test(title)),
+      )
+      .map(({ title }) => title.replace(/\d+-\w+/, "ID"));
+  // Each takes a snapshot, reads the key, and writes or deletes it.
+  await expect.poll(ofRequests).toEqual(Array(2).fill("Restore of snapshot ID: 3 requests"));
 
   await button("Delete…").last().click();
   await button("Delete").click();
