@@ -68,6 +68,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
         {failure != null && <p className={styles["warning"]}>{failure}</p>}
       </header>
       {State && <State node={node} />}
+      {known !== undefined && <NodeReach known={known} live={live} />}
       {live !== undefined && <Actions node={node} />}
       <div className={styles["actions"]}>
         <Button aria-pressed={isSeenBy} onClick={() => togglePerspective(node)}>
@@ -75,7 +76,6 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
         </Button>
       </div>
       <Faults faults={faults.filter(({ kind }) => kind !== "process")} of={node} />
-      {known !== undefined && <NodeReach known={known} live={live} />}
       {Facts && <Facts node={node} />}
       <Gaps node={node} until={model.at} />
       {doubts.length > 0 && (

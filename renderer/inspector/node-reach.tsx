@@ -22,13 +22,13 @@ export function NodeReach({
   const joinedAt = useLab(({ lab }) => lab?.joined?.addresses);
   const { pid, address } = live ?? known;
   const curl = isHosted && live !== undefined ? curlLine(address, joinedAt) : null;
-  const row = (name: string, what: string, text: string | null | undefined, isLong = false): Copied[] =>
-    text == null || text === "" ? [] : [{ name, what: `${what} ${known.node}`, text, isLong }];
+  const row = (name: string, what: string, text: string | null | undefined, cut?: Copied["cut"]): Copied[] =>
+    text == null || text === "" ? [] : [{ name, what: `${what} ${known.node}`, text, cut }];
   const rows = [
     ...row("Process", "the process id of", isOwn ? pid?.toString() : null),
     ...row("Address", "the address of", isHosted ? address : null),
-    ...row("Data directory", "the data directory of", isHosted ? live?.dataDir : null, true),
-    ...row("Request", "the curl command for", curl, true),
+    ...row("Data directory", "the data directory of", isHosted ? live?.dataDir : null, "start"),
+    ...row("Request", "the curl command for", curl, "end"),
   ];
   if (!isProcess || rows.length === 0) return null;
   return (

@@ -8,17 +8,19 @@ export interface Copied {
   /** Its name inside a sentence. */
   readonly what: string;
   readonly text: string;
-  /** True for a long text, which then stands below its name. */
-  readonly isLong?: boolean;
+  /** Keeps a long text to one line, by cutting off its start or its end. The tooltip and the copy are whole. */
+  readonly cut?: "start" | "end" | undefined;
 }
 
 export function CopiedList({ rows }: { readonly rows: readonly Copied[] }) {
   return (
     <dl className={styles["copied"]}>
-      {rows.map(({ name, what, text, isLong }) => (
+      {rows.map(({ name, what, text, cut }) => (
         <Fragment key={name}>
-          <dt data-long={isLong}>{name}</dt>
-          <dd className={styles["text"]}>{text}</dd>
+          <dt>{name}</dt>
+          <dd className={styles["text"]} data-cut={cut} title={cut && text}>
+            <span dir="ltr">{text}</span>
+          </dd>
           <CopyButton what={what} text={text} />
         </Fragment>
       ))}
