@@ -14,8 +14,11 @@ import { useRealWindow } from "../shell/real-window.ts";
 import { outlineRow, viewTab } from "../shell/ways.ts";
 import { pictureOf } from "../timeline/story/by-hand.ts";
 import {
+  badges,
   click,
   exportedPages,
+  inMoreFaults,
+  inToolbar,
   newCluster,
   onNode,
   openExport,
@@ -93,6 +96,16 @@ async function compareSettings(axe: Axe): Promise<void> {
   expect(await textSavedBy("Save as a scenario: sloppy quorum")).toContain("sloppy: true");
   await click(page, "Open this run: R 1, W 1");
   await real.panel("recording").getByText("N 3, R 1, W 1").waitFor();
+  await outlineRow(page, /stale read/i).click();
+  await details()
+    .getByText(/no replica in common/)
+    .first()
+    .waitFor();
+  await page.keyboard.press("y");
+  await page
+    .getByRole("button", { name: /^The lab partitioned the network/ })
+    .first()
+    .waitFor();
   await click(page, "Back to the table");
   await table.getByText("All 20 runs have ended.").waitFor();
   await click(page, "Run on real processes: sloppy quorum");
@@ -128,6 +141,11 @@ async function killAndRecover(): Promise<void> {
   await real.panel("ring").getByText("replicas: 2, 5, 1").waitFor();
   await onNode(page, "Kill", 2);
   await running.untilAlive(["node-1", "node-3", "node-4", "node-5"]);
+  await outlineRow(page, "node-2 killed").click();
+  await details()
+    .getByText(/suspected.*declared .*dead/)
+    .waitFor();
+  await real.button("Back to the present").first().click();
   await write(page, "milk", { node: 1 });
   await written(page, "milk");
   await onNode(page, "Restart", 2);
@@ -135,6 +153,59 @@ async function killAndRecover(): Promise<void> {
   for (const stage of ["Replayed", "vector clock", "Rejoined", "Caught up", "cart = milk"])
     await details().getByText(stage).first().waitFor();
   await expect.poll(() => stored(running)).toEqual(["milk", "milk", "", "", "milk"]);
+  await real.button("Back to the present").first().click();
+  await viewTab(page, "Storage").click();
+  await real
+    .panel("storage")
+    .getByText(/replayed at the restart$/)
+    .waitFor();
+  await viewTab(page, "Overview").click();
+  await real
+    .panel("merkle")
+    .getByText(/shared keys? (is|are) identical/)
+    .waitFor();
+}
+
+/** A pause is a part of the storm. Zones would need another cluster. */
+async function injectOtherFaults(): Promise<void> {
+  const { page } = real;
+  const onDisk = (item: string) => inMoreFaults(page, "Slow or break a disk", "node-3", item);
+  const faults: [row: RegExp, begin: () => Promise<void>, end: () => Promise<void>][] = [
+    [
+      /loss 25/,
+      async () => {
+        await inMoreFaults(page, "Block or slow links…");
+        await typeOver(page.getByLabel("Lost, %"), "25\n");
+      },
+      () => inToolbar(page, "Heal"),
+    ],
+    [/Disk of node-3: .*200/, () => onDisk("Slow its disk"), () => onDisk("Heal its disk")],
+    [
+      /node-3 lost its power/,
+      () => onDisk("Cut its power…").then(() => click(page, "Cut the power")),
+      () => onNode(page, "Restart", 3),
+    ],
+    [
+      /clock of node-4.*ahead/,
+      () => inMoreFaults(page, "Set a wall clock", "node-4", "5 seconds ahead"),
+      () => badges(page).click(),
+    ],
+  ];
+  await openFromLoadMenu(page, "20");
+  for (const [, begin, end] of faults) {
+    await moreResponses(20);
+    await begin();
+    await badges(page).waitFor();
+    await moreResponses(20);
+    await end();
+    await badges(page).waitFor({ state: "detached" });
+  }
+  await openFromLoadMenu(page, "Stop the load");
+  for (const [row] of faults) {
+    await outlineRow(page, row).click();
+    const selected = page.getByRole("treeitem", { selected: true }).filter({ hasText: row });
+    await selected.getByRole("columnheader", { name: "during" }).waitFor();
+  }
 }
 
 async function keepTheResult(): Promise<void> {
@@ -200,6 +271,7 @@ it("has the results that the guide states", { timeout: 600_000 }, async () => {
   await compareTheRecordings();
   await killAndRecover();
   await keepTheResult();
+  await injectOtherFaults();
   await watchARetryStorm(axe);
   await endTheStorm(axe);
   expect([...axe.found, ...real.complaints]).toEqual([]);

@@ -69,6 +69,14 @@ export async function onNode(page: Page, verb: "Kill" | "Pause" | "Restart", nod
   await page.getByRole("menuitem", { name: `node-${node}` }).click();
 }
 
+/** Goes through the menu and its submenus. */
+export async function inMoreFaults(page: Page, ...items: string[]): Promise<void> {
+  await inToolbar(page, "More faults");
+  for (const name of items) await page.getByRole("menu").last().getByRole("menuitem", { name }).click();
+}
+
+export const badges = (page: Page): Locator => toolbar(page).getByRole("button", { name: /^End: / });
+
 export async function newCluster(page: Page, nodes?: number): Promise<void> {
   const form = page.getByRole("dialog", { name: "New cluster" });
   await liveSign(page).click();

@@ -67,6 +67,8 @@ async function makeAPdf(page: Page): Promise<void> {
   expect(text).toMatch(/Conflict in cart[^]*write milk/);
   expect(text).toMatch(/Version vectors of cart[^]*the versions are concurrent/);
   expect(text).toContain(note);
+  await openExport(page, "Slides…");
+  expect((await exportedPages(page)).join()).toMatch(/Conflict in cart[^]*milk/);
 }
 
 async function exportDiagrams(page: Page): Promise<void> {
@@ -76,7 +78,14 @@ async function exportDiagrams(page: Page): Promise<void> {
   expect(String((await exported(page)).bytes)).toMatch(/sequenceDiagram[^]*milk[^]*eggs/);
   await openExport(page, "Picture of this view…");
   expect((await exported(page)).bytes.toString("latin1", 1, 4)).toBe("PNG");
+  await openExport(page, "Picture of this view…");
+  const pictures = await page.getByRole("dialog").getByLabel("Picture", { exact: true }).innerText();
+  expect(pictures).toMatch(/ring[^]*Merkle diff/i);
+  await page.keyboard.press("Escape");
   await openExport(page, "Other formats…");
+  const formats = await format(page).innerText();
+  for (const name of ["JSON Lines", "CSV", "ShiViz", "Perfetto", "OpenTelemetry", "Jepsen"])
+    expect(formats).toContain(name);
   await pick(format(page), "Diagram as PDF");
   await page.getByRole("dialog").getByLabel("Width").waitFor();
   expect((await exportedPages(page)).join()).toContain("milk");
@@ -117,7 +126,8 @@ async function openWebPage(page: Page, path: string): Promise<void> {
   const loaded: string[] = [];
   await page.goto("about:blank");
   page.on("request", (request) => loaded.push(request.url()));
-  await page.goto(pathToFileURL(path).href);
+  await page.goto(`${pathToFileURL(path).href}#event=1`);
+  await page.getByText("The lab started a cluster").first().waitFor();
   await readAsRecipient(page);
   expect(loaded.filter((url) => url.startsWith("http"))).toEqual([]);
 }

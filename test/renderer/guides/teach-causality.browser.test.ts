@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { useRealWindow } from "../shell/real-window.ts";
 import { outlineRow } from "../shell/ways.ts";
+import { goOnTo } from "../slides/ways.ts";
 import { labelOf, writeOf } from "../timeline/story/by-hand.ts";
 import { dropFile } from "../transfer/ways.ts";
 import {
@@ -10,12 +11,13 @@ import {
   goBackToStepFour,
   swapTheSteps,
 } from "../waiting/first-demonstration.ts";
-import { atStep, holdingsOf } from "../waiting/ways.ts";
+import { atStep, choice, holdingsOf } from "../waiting/ways.ts";
 import {
   click,
   exportedPages,
   inToolbar,
   newCluster,
+  onNode,
   openExport,
   partition,
   pick,
@@ -125,6 +127,10 @@ async function prepareForClass(): Promise<void> {
   const handout = (await exportedPages(page)).join("\n");
   for (let step = 1; step <= 7; step++) expect(handout).toMatch(new RegExp(`Step ${step}\\b`));
   expect(handout).not.toContain("Switched to");
+  await openExport(page, "Slides…");
+  const slides = await exportedPages(page);
+  expect(slides.length).toBeGreaterThanOrEqual(7);
+  expect(slides.join("\n")).toMatch(/bread[^]*milk[^]*eggs/);
 
   await dropFile(page, name, bytes);
   await page.getByRole("navigation", { name: "Clicker" }).waitFor();
@@ -138,6 +144,33 @@ async function prepareForClass(): Promise<void> {
   expect(String((await savedScenario(page)).bytes)).toContain("eggs");
 }
 
+async function makeOtherChoices(): Promise<void> {
+  const { page } = real;
+  const [toSecond, toThird] = ["write node-1 → node-2", "write node-1 → node-3"];
+  const waiting = page.getByRole("region", { name: "Waiting messages" });
+  for (const step of [6, 7]) {
+    await click(page, "Forward");
+    await atStep(page, step, 7);
+  }
+  await write(page, "tea", { node: 1 });
+  await choice(page, "Drop", toThird).click();
+  await choice(page, "Drop", toThird).waitFor({ state: "detached" });
+  await choice(page, "Duplicate", toSecond).click();
+  await expect.poll(() => choice(page, "Deliver", toSecond).count()).toBe(2);
+  await page.getByRole("treeitem", { name: /cart = tea.*waits/ }).waitFor();
+  await click(page, "Let time pass");
+  await waiting.getByText(/passed, until a request ended/).waitFor();
+  await page.locator("[role=treeitem][data-status=failed]", { hasText: "cart = tea" }).waitFor();
+  expect(await values()).toEqual(["tea", "eggs", "eggs"]);
+
+  await onNode(page, "Kill", 1);
+  await outlineRow(page, "node-1 killed").waitFor();
+  await choice(page, "Deliver", toSecond).first().click();
+  await holdingsOf(page, "node-2").getByText("tea").waitFor();
+  await inToolbar(page, "Slow motion");
+  await waiting.waitFor({ state: "detached" });
+}
+
 async function playALesson(): Promise<void> {
   const { page } = real;
   await real.goTo("Lessons");
@@ -149,6 +182,21 @@ async function playALesson(): Promise<void> {
   await atSlide(2);
   await page.keyboard.press("ArrowLeft");
   await atSlide(1);
+  await page.keyboard.press("ArrowRight");
+  await atSlide(2);
+  await page.keyboard.press("1");
+  await page.getByRole("button", { pressed: true }).first().waitFor();
+  await goOnTo(page, "step");
+  await page.keyboard.press("w");
+  await page.getByRole("menuitem", { name: "A", exact: true }).click();
+  await page
+    .getByRole("menuitem", { name: /^Crash it/ })
+    .first()
+    .click();
+  await page.locator("[data-slide]").getByText("What if A crashes").first().waitFor();
+  await page.keyboard.press("l");
+  await page.waitForFunction(() => document.fullscreenElement !== null);
+  await page.keyboard.press("l");
 }
 
 it("has the results that the guide states", { timeout: 400_000 }, async () => {
@@ -157,6 +205,7 @@ it("has the results that the guide states", { timeout: 400_000 }, async () => {
   await healAndResolve();
   await chooseTheOrder();
   await prepareForClass();
+  await makeOtherChoices();
   await playALesson();
   expect(real.complaints).toEqual([]);
 });
