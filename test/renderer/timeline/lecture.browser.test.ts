@@ -1,8 +1,9 @@
 /** The diagram in the whole window, which changes its type for a lecture. */
 import { expect, it } from "vitest";
+import { misfitsOfAnyContent } from "../shell/misfits.ts";
 import { useSimulatedWindow } from "../shell/real-window.ts";
 
-const real = useSimulatedWindow();
+const real = useSimulatedWindow(3, { width: 1920, height: 1080 });
 
 it("the diagram has its usual type again after lecture mode", async () => {
   const { page } = real;
@@ -20,6 +21,10 @@ it("the diagram has its usual type again after lecture mode", async () => {
   await expect.poll(font).toContain(" 13px");
   await page.keyboard.press("l");
   await expect.poll(font).not.toContain(" 13px");
+  await page.keyboard.press("ControlOrMeta+Shift+P");
+  await page.getByRole("dialog").getByRole("combobox").fill("disk");
+  expect(await misfitsOfAnyContent(page)).toEqual([]);
+  await page.keyboard.press("Escape");
   await page.keyboard.press("l");
   await expect.poll(font).toContain(" 13px");
 });
