@@ -1,6 +1,6 @@
 import { Command } from "cmdk";
 import { Search } from "lucide-react";
-import { useMemo, useState } from "react";
+import { useEffect, useMemo, useRef, useState } from "react";
 import { inGroups } from "../../base/commands.ts";
 import { closeOverlay } from "../../base/store.ts";
 import { Dialog } from "../../base/ui/dialog.tsx";
@@ -26,6 +26,13 @@ export function Palette() {
   const offers = useMemo(offersNow, [lessons, examples]);
   const [typed, setTyped] = useState("");
   const found = useFound(offers, typed, limits);
+  const list = useRef<HTMLDivElement>(null);
+  // cmdk selects the first match of a new text, but scrolls to where the earlier selection has moved.
+  useEffect(() => {
+    if (typed === "") return undefined;
+    const frame = requestAnimationFrame(() => list.current?.scrollTo({ top: 0 }));
+    return () => cancelAnimationFrame(frame);
+  }, [typed]);
   const groups: [string, readonly Offer[]][] =
     typed.trim() === "" ? inGroups(offers, ({ command }) => command.group) : [["", found]];
   return (
@@ -41,7 +48,7 @@ export function Palette() {
             placeholder="Type a command"
           />
         </div>
-        <Command.List className={styles["list"]}>
+        <Command.List ref={list} className={styles["list"]}>
           <Command.Empty className={styles["empty"]}>
             No command matches. Try “partition”, “theme” or “node”.
           </Command.Empty>

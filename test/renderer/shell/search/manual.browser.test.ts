@@ -21,6 +21,11 @@ it("finds lessons and sections, and leads from the palette to a heading, along a
   await page.keyboard.press("Escape");
 
   await page.keyboard.press("ControlOrMeta+Shift+P");
+  await page.keyboard.type("exp");
+  await page.keyboard.insertText("ort");
+  await page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))");
+  await expect.poll(() => page.locator("[cmdk-list]").evaluate((list) => list.scrollTop)).toBe(0);
+  await page.keyboard.press("ControlOrMeta+A");
   await page.keyboard.type("chart of requests");
   await page
     .getByRole("option", { name: "Manual: The window › The chart of requests", selected: true })
