@@ -62,8 +62,8 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
   const compare = (): ClockComparison => {
     if (eventClock !== null && hasClocks) {
       const pair = [
-        { ...a, event: a.stamped },
-        { ...b, event: b.stamped },
+        { ...a, event: a.mark?.lead ?? a.event },
+        { ...b, event: b.mark?.lead ?? b.event },
       ] as const;
       return compareByClock(eventLog, causality, pair, eventClock, cursor);
     }

@@ -17,7 +17,9 @@ import { stepOf } from "../../trace/steps.ts";
 import { describePair, describeWrites, type Named, type PairDescription } from "./pair.ts";
 import { shortestPath } from "./path.ts";
 
-type Pair = readonly [Named, Named];
+/** `stamped`: for a mark, the event whose clock it shows. */
+type Compared = Named & { readonly stamped?: RecordedEvent };
+type Pair = readonly [Compared, Compared];
 
 /** What the diagram clock leaves out, in the plural or as a mass noun. */
 function uncountedKind(eventLog: EventLog, { op, name, key, at }: RecordedEvent): string {
@@ -39,7 +41,7 @@ export function whyNoDiagramClock(eventLog: EventLog, event: RecordedEvent): str
 
 /** The messages of a shortest true path that the diagram clock does not count: "gossip (PING and ACK)". */
 function describeHidden(eventLog: EventLog, causality: Causality, [first, last]: Pair): string {
-  const hidden = (shortestPath(eventLog, causality, [first.event, last.event]) ?? [])
+  const hidden = (shortestPath(eventLog, causality, [first.stamped ?? first.event, last.event]) ?? [])
     .filter(({ receive }) => !isCountedMessage(eventLog, receive))
     .map(({ send }) => send);
   const kinds = [...Map.groupBy(hidden, (send) => uncountedKind(eventLog, send))].map(
@@ -90,7 +92,8 @@ export function compareByClock(
   at: TimeMs | null,
 ): ClockComparison {
   const [a, b] = pair;
-  const [truth, drawn] = [causality.relation(a.event.id, b.event.id), diagramRelation(eventLog, pair)];
+  const [one, other] = [a.stamped ?? a.event, b.stamped ?? b.event];
+  const [truth, drawn] = [causality.relation(one.id, other.id), diagramRelation(eventLog, pair)];
   const relation = eventClock === "diagram" ? drawn! : truth;
   const ordered: Pair = truth === "after" ? [b, a] : pair;
   const hidden =
@@ -106,7 +109,7 @@ export function compareByClock(
   const plain = { ...describePair(eventLog, causality, pair, relation, at), relation, areClocksWrong: false };
   const ofSteps = truth === "concurrent" && drawn !== null && drawn !== truth ? wholeSteps : null;
   if (eventClock === "diagram") return { ...plain, caveat: ofSteps };
-  const recorded = a.event.clock && b.event.clock && compare(a.event.clock, b.event.clock);
+  const recorded = one.clock && other.clock && compare(one.clock, other.clock);
   // The nodes have counted the messages of a gap too.
   const isTruthKnown = truth !== "concurrent" || gapsBetween(eventLog, a.event, b.event).length === 0;
   if (!isTruthKnown) return { ...plain, caveat: null };

@@ -53,7 +53,8 @@ export function clockOfMark(
   const name = clockInUse(story, [mark, ...selected]);
   return {
     name,
-    clock: name === null ? mark.clock : name === "diagram" ? mark.diagramClock! : (mark.events[0]!.clock ?? {}),
+    clock:
+      name === null ? mark.clock : name === "diagram" ? mark.diagramClock! : (mark.events[0]!.clock ?? {}),
   };
 }
 

@@ -1,5 +1,5 @@
 /**
- * Tells the user's own requests from those of a load, of `merkle.differ`, and of a scenario's `fill`.
+ * Tells the user's own requests from those of a load, of a restore, of `merkle.differ`, and of a scenario's `fill`.
  *
  * A lab marks its load, and announces the writes of a demonstration. In a run, the steps name the author's requests.
  * The outline also folds requests that come very fast. That is known only afterwards, so it does not count here.
@@ -51,7 +51,7 @@ export function afterAct(announced: Announced, act: RecordedEvent): Announced {
 
 /** False for the requests that say themselves that they are not the user's. */
 export const mayBeOwn = (event: RecordedEvent): boolean =>
-  isRequest(event) && fieldOf(event, "load") !== true;
+  isRequest(event) && fieldOf(event, "load") !== true && fieldOf(event, "restore") === undefined;
 
 export const keysAsked = (request: RecordedEvent): readonly string[] =>
   request.key === undefined ? texts(fieldOf(request, "keys")) : [request.key];
