@@ -191,7 +191,7 @@ it("a lost clock starts again, and the node takes a new actor name", async () =>
 it("a wiped node is resynced", async () => {
   const lab = await withMissedWrite({ hints: false });
   await lab.call("node.wipe", { node });
-  const [disk, clock, , , catchUp] = stagesOf(await restarted(lab));
+  const [disk, clock, , catchUp] = stagesOf(await restarted(lab));
   expect(disk).toBe("Found an empty disk: Its disk had been wiped. No key was restored.");
   expect(clock).toMatch(/^Lost its vector clock: Its clock was on the wiped disk/);
   expect(catchUp).toMatch(
