@@ -17,7 +17,7 @@ export const clockWords: Readonly<Record<EventClock, ClockWords>> = {
   diagram: {
     name: "diagram clock",
     title: "Diagram clock",
-    counts: "the story's marks of all your keys",
+    counts: "your keys' requests and their messages",
     order: "the diagram clock",
   },
   node: {
