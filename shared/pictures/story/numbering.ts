@@ -83,11 +83,11 @@ export function shownClock(
   if (showsOwnCounters(story, selected)) return { text: `clock = ${ownCounter(mark)}`, isOwn: true };
   const [{ name, clock }, nodes] = [clockOfMark(story, mark, selected), clockNodes(story)];
   if (name === null) return { text: `⟨${nodes.map((node) => clock[node] ?? 0).join(",")}⟩`, isOwn: false };
+  // Gossip fills every entry of a node's clock. Where that is too long, the tooltip and the inspector have the others.
+  const isCut = name === "node" && nodes.length > entriesMax;
+  const vector = isCut ? `⟨${mark.node}: ${clock[mark.node] ?? 0}, …⟩` : eventClockText(clock, nodes);
   // Among diagram clocks, a node's clock says what it is.
-  return {
-    text: `${name === story.eventClock ? "" : `${clockWords.node.name} `}${eventClockText(clock, nodes)}`,
-    isOwn: false,
-  };
+  return { text: name === story.eventClock ? vector : `${clockWords.node.name} ${vector}`, isOwn: false };
 }
 
 /**
