@@ -6,6 +6,7 @@ import type { WholeSession } from "../../shared/formats/import/session.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import { proofIn } from "../../shared/scenario/verdict-events.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
+import { withDiagramClocks } from "../../shared/trace/diagram/stamps.ts";
 import { excerptOf } from "../../shared/trace/excerpt.ts";
 import { pageOf } from "../transfer/page-file.ts";
 
@@ -21,7 +22,10 @@ function shortened(whole: Recording, proof: readonly number[]): Recording {
   const ids = new Map(part.map(({ id }, index) => [id, index + 1]));
   const [kept, all] = [part, whole.events].map(({ length }) => length.toLocaleString("en"));
   const note = `This page has only a part of the run: ${kept} of its ${all} events, around the proof. session.lightcone has them all.`;
-  const events = part.map((event, index) => ({ ...withNewIds(event, ids), id: index + 1 }));
+  const events = withDiagramClocks(part, [whole.events]).map((event, index) => ({
+    ...withNewIds(event, ids),
+    id: index + 1,
+  }));
   return { meta: { ...whole.meta, note }, events, source: null };
 }
 

@@ -6,6 +6,7 @@ import { choosePart, type Chosen, isSetting } from "../../shared/formats/export/
 import type { WholeSession } from "../../shared/formats/import/session.ts";
 import { type Episodes, episodesIn } from "../../shared/explain/episodes/episodes.ts";
 import { withNewIds } from "../../shared/explain/stored.ts";
+import { withDiagramClocks } from "../../shared/trace/diagram/stamps.ts";
 import type { SessionFile } from "../sessions/file.ts";
 import type { Report } from "./recording.ts";
 
@@ -54,7 +55,9 @@ export function asRecording(
   return {
     recording: {
       meta: { name, createdAt, recordedBy, ...(note !== "" && { note }) },
-      events: events.map((event) => withNewIds(event, ids)),
+      events: (isWhole ? events : withDiagramClocks(events, session.pages())).map((event) =>
+        withNewIds(event, ids),
+      ),
       annotations: { ...annotations, notes },
       source: isWhole ? session.source : null,
     },

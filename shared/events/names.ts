@@ -179,6 +179,8 @@ export const nodeEvents = {
     load: mark,
     /** Of a configured client: the `id` of its "client-request", a dot, and the number of the attempt. */
     attempt: optional(text),
+    /** Only in an exported part of a session, on one event of a step: the step's diagram clock in the whole session. */
+    diagramClock: optional(record(number)),
     /** How long it waited in the node's request queue, if it did. */
     queuedMs: optional(number),
   },
@@ -310,6 +312,8 @@ export const labEvents = {
     zone: optional(text),
     // It is not in "cluster", because earlier releases cannot save a scenario from one that has an unknown field.
     outcomes: optional(oneOf("all", "own", "part")),
+    /** The session is an exported part of another one. */
+    isPart: mark,
     /** On the first node of a run: its scenario's `load` or number of planned `requests`, and the unusual `settings` that "cluster" lacks. */
     scenario: optional(jsonObject),
   },

@@ -13,8 +13,7 @@ import { firstOfLab, startsCluster } from "../cluster.ts";
 import { listOf } from "../event-list.ts";
 import { type EventLog, Following, insertSorted, lowerBound, timeOrder } from "../event-log.ts";
 import { stepOf } from "../steps.ts";
-import { countDiagram, type CountedStep, sendWaitMs } from "./count.ts";
-import { mayBeOwn } from "./own-requests.ts";
+import { countDiagram, type CountedStep, mayBeginCount, sendWaitMs } from "./count.ts";
 import { keyOfName } from "./rules.ts";
 import { copyOfDiagram, type DiagramState, emptyDiagramState } from "./state.ts";
 
@@ -90,7 +89,7 @@ class Stretches {
 
   constructor(eventLog: EventLog) {
     this.#eventLog = eventLog;
-    this.#requests = listOf(eventLog, mayBeOwn);
+    this.#requests = listOf(eventLog, mayBeginCount);
     this.#following = new Following(eventLog, {
       again: () => ([this.#all, this.#keyframes] = [[], 0]),
       // A piece of the past brings its keyframe, and changes nothing behind the next one.
@@ -164,6 +163,8 @@ class Stretches {
     const [end, stretch] = [this.#count(index), this.#all[index]!];
     const { unknownFrom } = end.lanes.get(node) ?? {};
     if (unknownFrom !== undefined && at >= unknownFrom) return null;
+    // A part may lack the latest step.
+    if (end.isPart) return null;
     const own = stretch.steps.findLast(({ step: { first } }) => first.node === node && first.at <= at);
     const { clock = {} } = own?.step ?? stretch.start.lanes.get(node) ?? {};
     return clock;

@@ -12,21 +12,22 @@
  */
 import { merge, tick, type VectorClock } from "../../clock/vector-clock.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { detailOf, isLab } from "../../events/typed.ts";
+import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import type { MessageId, NodeId, TimeMs } from "../../ids.ts";
 import { readerFor } from "../../kinds/readers.ts";
 import { none } from "../../lists.ts";
-import { beginsStrong, requestOf } from "../clients/requests.ts";
+import { beginsStrong, isReply, requestOf } from "../clients/requests.ts";
 import { clusterOf, startsCluster } from "../cluster.ts";
 import { changesFaults } from "../faults/intervals.ts";
 import type { TraceReader } from "../reader.ts";
 import { isPresent, isRestated } from "../state/present.ts";
 import { afterAct, judgeRequest, keysAsked, mayBeOwn } from "./own-requests.ts";
-import { type DiagramRules, type KeyName, keyName, type StepFacts } from "./rules.ts";
+import { type DiagramRules, type KeyName, keyName, keyOfName, type StepFacts } from "./rules.ts";
 import type { DiagramState, Lane, SentMessage } from "./state.ts";
 
 export interface CountedStep {
   readonly first: RecordedEvent;
+  readonly events: readonly RecordedEvent[];
   /** Its events that are about counted keys. */
   readonly told: readonly { readonly event: RecordedEvent; readonly keys: readonly KeyName[] }[];
   readonly clock: VectorClock;
@@ -49,6 +50,12 @@ function remember<Name, Value>(table: Map<Name, Value>, name: Name, value: Value
 }
 
 const isData = ({ message, op }: RecordedEvent): boolean => message !== undefined && op !== "membership";
+
+const stampOf = (event: RecordedEvent): VectorClock | undefined => fieldOf(event, "diagramClock");
+
+/** While no key counts, all other events of the nodes can be skipped. */
+export const mayBeginCount = (event: RecordedEvent): boolean =>
+  mayBeOwn(event) || stampOf(event) !== undefined;
 
 const signatureOf = (end: RecordedEvent, keys: readonly KeyName[]): string =>
   `${end.name} ${end.peer} ${end.request ?? keys[0]}`;
@@ -98,7 +105,8 @@ class Count {
   }
 
   #lacksSend([first]: Step): boolean {
-    if (first!.type !== "receive" || !isData(first!) || this.#state.keys.size === 0) return false;
+    if (this.#state.isPart || first!.type !== "receive" || !isData(first!) || this.#state.keys.size === 0)
+      return false;
     return this.#messageOf(first!) === undefined && this.#now <= first!.at + sendWaitMs;
   }
 
@@ -118,6 +126,8 @@ class Count {
   #takeAct(act: RecordedEvent): void {
     const state = this.#state;
     state.announced = afterAct(state.announced, act);
+    const { isPart, outcomes } = detailOf(act, "node-added");
+    state.isPart ||= isPart === true || outcomes === "part";
     if (startsCluster(act)) {
       [state.cluster, state.isJoined] = [clusterOf(act), detailOf(act, "cluster").joined !== undefined];
       this.#reader = readerFor(state.cluster);
@@ -148,7 +158,7 @@ class Count {
   #takeRequest(request: RecordedEvent): void {
     const state = this.#state;
     const [isStrong, keys] = [beginsStrong(request), keysAsked(request)];
-    if (mayBeOwn(request)) {
+    if (mayBeOwn(request) && !state.isPart) {
       const [isOwn, announced] = judgeRequest(state.announced, request);
       state.announced = announced;
       for (const name of isOwn ? keys.map((key) => keyName(key, isStrong)) : none)
@@ -168,15 +178,16 @@ class Count {
     const [first, rules] = [step[0]!, this.#reader.diagramRules];
     if (rules === undefined) return;
     if (first.type === "lost") return this.#takeLoss(first);
+    const stamp = this.#state.isPart ? this.#takeStamp(step) : undefined;
     if (first.name === "request" || first.name === "raft-request") this.#takeRequest(first);
     const { keys, lanes } = this.#state;
-    if (keys.size === 0 || step.every(({ op }) => op === "membership")) return;
+    if (stamp === undefined && (keys.size === 0 || step.every(({ op }) => op === "membership"))) return;
     if (first.name === "start") this.#forgetStopped();
     const message = this.#arrive(first);
     const before = lanes.get(first.node) ?? emptyLane;
     const { told, memory } = this.#tell(step, message, before, rules);
     let clock = step.some(isPresent) ? null : before.clock;
-    if (told.length > 0) {
+    if (this.#state.isPart ? stamp !== undefined : told.length > 0) {
       const isCause =
         first.type === "receive" &&
         this.#reader.carriesData(first) &&
@@ -185,12 +196,23 @@ class Count {
         message === undefined ? isCause && !this.#isNoted(first) : isCause || !!message.isFromMark;
       const isInGap = message === undefined && isCause && !hasArrow && this.#state.isJoined;
       const brought = isInGap ? null : hasArrow && message !== undefined ? message.clock : {};
-      clock = clock && brought && tick(merge(clock, brought), first.node);
-      if (clock !== null) this.#counted({ first, told, clock, hasArrow }, this.#now);
+      clock = stamp ?? (clock && brought && tick(merge(clock, brought), first.node));
+      if (clock !== null) this.#counted({ first, events: step, told, clock, hasArrow }, this.#now);
     }
     if (clock !== before.clock || memory !== before.memory)
       lanes.set(first.node, { ...(clock === null && { unknownFrom: first.at }), ...before, clock, memory });
     this.#noteSends(step, told, clock);
+  }
+
+  /** A part may lack the first request of a key, so a key counts once a step with a clock names it. */
+  #takeStamp(step: Step): VectorClock | undefined {
+    const stamp = step.map(stampOf).find((each) => each !== undefined);
+    for (const event of stamp === undefined ? none : step) {
+      if (event.key === undefined || isReply(event)) continue;
+      const name = keyName(event.key, event.op === "consensus" || beginsStrong(event));
+      if (!this.#state.keys.has(name)) this.#state.keys.set(name, event.at);
+    }
+    return stamp;
   }
 
   #arrive(first: RecordedEvent): SentMessage | undefined {
@@ -209,6 +231,8 @@ class Count {
       carried,
       answered: message?.answers ?? none,
       counted: (keys, isStrong) => this.#countedAmong(keys, isStrong),
+      allCounted: (isStrong) =>
+        [...this.#state.keys.keys()].filter((name) => keyOfName(name).isStrong === isStrong),
       ofStrong: (request) => this.#state.strong.get(request ?? ""),
       memory: first.name === "start" ? undefined : lane.memory,
     };
@@ -250,7 +274,7 @@ export function countDiagram(
   for (let start = 0, end = 0; start < events.length; start = end) {
     let matters = state.keys.size > 0;
     for (; events[end]?.at === events[start]!.at; end++)
-      matters ||= events[end]!.node === labLane || mayBeOwn(events[end]!);
+      matters ||= events[end]!.node === labLane || mayBeginCount(events[end]!);
     if (matters) count.takeMoment(events.slice(start, end));
   }
 }

@@ -26,6 +26,7 @@ export interface StepFacts<Memory = unknown> {
   readonly answered: readonly KeyName[];
   /** Those among these keys that count. */
   counted(keys: readonly (string | undefined)[], isStrong: boolean): readonly KeyName[];
+  allCounted(isStrong: boolean): readonly KeyName[];
   /** The keys of a recent strong request. Undefined for any other request. */
   ofStrong(request: RequestId | string | undefined): readonly KeyName[] | undefined;
   /** What the rules remember of this node's process, as JSON. They replace it, and never change it in place. */

@@ -8,7 +8,7 @@
 import type { RecordedEvent } from "../../events/event.ts";
 import type { TimeMs } from "../../ids.ts";
 import { joined, timeOrder } from "../event-log.ts";
-import { countDiagram } from "./count.ts";
+import { countDiagram, type CountedStep } from "./count.ts";
 import { mayBeOwn } from "./own-requests.ts";
 import { copyOfDiagram, type DiagramState, emptyDiagramState } from "./state.ts";
 
@@ -22,6 +22,7 @@ interface Start {
 
 export class RunningCount {
   readonly #kept: number;
+  readonly #counted: ((step: CountedStep) => void) | undefined;
   #state: DiagramState | null = emptyDiagramState();
   /** Two earlier states, and the events since the first of them. */
   #older: Start = { after: -Infinity, state: emptyDiagramState() };
@@ -29,8 +30,10 @@ export class RunningCount {
   #events: RecordedEvent[] = [];
   #countAtNewer = 0;
 
-  constructor(kept = usualKept) {
+  /** `counted` may get a step again, with its correct clock, after the count has gone back. */
+  constructor({ kept = usualKept, counted }: { kept?: number; counted?: (step: CountedStep) => void } = {}) {
     this.#kept = kept;
+    this.#counted = counted;
   }
 
   /** Null once an event that counts has come too late. Do not change it. */
@@ -42,7 +45,7 @@ export class RunningCount {
   take(events: readonly RecordedEvent[]): void {
     if (this.#state === null || events.length === 0) return;
     if (events[0]!.at > (this.#events.at(-1)?.at ?? this.#older.after)) {
-      countDiagram(this.#state, events);
+      countDiagram(this.#state, events, this.#counted);
       for (const event of events) this.#events.push(event);
     } else this.#goBack(this.#state, events);
     if (this.#state === null || this.#events.length - this.#countAtNewer < this.#kept) return;
@@ -64,7 +67,7 @@ export class RunningCount {
     const recent = events.filter(({ at }) => at > after);
     this.#events = joined(this.#events, recent, timeOrder);
     this.#state = copyOfDiagram(state);
-    countDiagram(this.#state, this.#events);
+    countDiagram(this.#state, this.#events, this.#counted);
     // The newer state may lack the late events.
     [this.#newer, this.#countAtNewer] = [this.#older, 0];
   }

@@ -33,6 +33,8 @@ export interface SentMessage {
 export interface DiagramState {
   cluster: Cluster | null;
   isJoined: boolean;
+  /** True for a part of a session, whose events carry their clocks (./stamps.ts). */
+  isPart: boolean;
   announced: Announced;
   /** The counted keys with the times of their first requests, oldest first. */
   readonly keys: Map<KeyName, TimeMs>;
@@ -52,6 +54,7 @@ const mapNames = ["keys", "lanes", "strong", "sent", "arrived"] as const;
 export const emptyDiagramState = (): DiagramState => ({
   cluster: null,
   isJoined: false,
+  isPart: false,
   announced: nothingAnnounced,
   keys: new Map(),
   lanes: new Map(),

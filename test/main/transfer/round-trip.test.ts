@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { diagramClockOf } from "../../../shared/trace/diagram/clocks.ts";
 import { writeRecording } from "../../../main/transfer/recording.ts";
 import type { ExportFormatName, SessionPart } from "../../../shared/contract/transfer.ts";
 import { blockTypes } from "../../../shared/formats/html-page/blocks.ts";
@@ -66,7 +67,8 @@ it.each(["session", "html"] as const)(
     const noted = original.eventLog.event(note!.event!)!;
     const { events, annotations, meta } = await thereAndBack(format, { request: noted.request });
     const again = events[annotations.notes[0]!.event! - 1]!;
-    expect({ ...again, id: noted.id }).toEqual(noted);
+    const diagramClock = diagramClockOf(original.eventLog, noted);
+    expect({ ...again, id: noted.id }).toEqual({ ...noted, detail: { ...noted.detail, diagramClock } });
     expect(annotations.notes[0]!.text).toBe(note!.text);
     expect(meta).toMatchObject({
       name: markup,

@@ -2,6 +2,7 @@
 import type { VectorClock } from "../../../../shared/clock/vector-clock.ts";
 import { drawFrom } from "../../../../shared/draw.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
+import { isSetting } from "../../../../shared/formats/export/part.ts";
 import { choose } from "../../../../shared/pictures/story/choose.ts";
 import { withEventClock } from "../../../../shared/pictures/story/counted.ts";
 import { clockOfMark } from "../../../../shared/pictures/story/numbering.ts";
@@ -9,6 +10,7 @@ import { relationOf } from "../../../../shared/pictures/story/order.ts";
 import { storyOf } from "../../../../shared/pictures/story/story.ts";
 import type { Mark, Story } from "../../../../shared/pictures/story/types.ts";
 import { diagramClockOf, userKeys } from "../../../../shared/trace/diagram/clocks.ts";
+import { withDiagramClocks } from "../../../../shared/trace/diagram/stamps.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { Causality } from "../../../../shared/trace/order/causality.ts";
 import { Keyframes } from "../../../../shared/trace/state/keyframes.ts";
@@ -129,6 +131,20 @@ function* otherViews(
   }
 }
 
+/** Exported parts: the events of one key, and those of the session's second half. */
+function* parts({ events }: Recording, marks: readonly Mark[]): Generator<[string, EventLog, Mark[]]> {
+  const [key, middle] = [marks.findLast(({ lead }) => lead.key)?.lead.key, events[events.length >> 1]!.at];
+  const choices = {
+    key: (event: RecordedEvent) => event.key === key,
+    time: ({ at }: RecordedEvent) => at > middle,
+  };
+  for (const [name, isWanted] of Object.entries(choices)) {
+    const part = events.filter((event) => isSetting(event) || isWanted(event));
+    const eventLog = EventLog.of(withDiagramClocks(part, [events.slice(0, 500), events.slice(500)]));
+    yield [`in a part by ${name}`, eventLog, marks.filter(({ lead }) => isWanted(lead))];
+  }
+}
+
 function changed(session: Recording, story: Story): string[] {
   const flaws: string[] = [];
   const compare = (view: string, mark: Mark, clock: VectorClock | null | undefined) => {
@@ -140,6 +156,8 @@ function changed(session: Recording, story: Story): string[] {
     for (const mark of given.story.marks) compare(`in ${row.id}`, mark, mark.diagramClock);
   for (const [view, eventLog, marks] of otherViews(session, story.marks))
     for (const mark of marks) compare(view, mark, diagramClockOf(eventLog, mark.lead));
+  for (const [view, eventLog, marks] of parts(session, story.marks))
+    for (const mark of marks) compare(view, mark, diagramClockOf(eventLog, eventLog.event(mark.lead.id)!));
   return flaws;
 }
 

@@ -42,6 +42,21 @@ it("orders a question before the read that misses it, by way of the answer", asy
   expect(miscounted({ ...story, arrows: story.arrows.slice(1) })).toHaveLength(1);
 });
 
+it("counts the snapshot that brings a strong key to a new node", async () => {
+  const lab = new DrivenLab();
+  await lab.call("cluster.new", { nodes: 3, preset: "lab", replication: { raft: { keptEntries: 4 } } });
+  for (let count = 0; count < 12; count++)
+    await lab.call("data.put", { node: "node-1", key: "s", value: `v${count}`, consistency: "strong" });
+  await lab.call("node.add", {});
+  await lab.pass(5_000);
+  const story = unfilteredStory(EventLog.of(lab.recorded()));
+  const { from, to } = story.arrows.find((arrow) => arrow.to.events[0]!.name === "SNAPSHOT")!;
+  expect(relationOf(story, from, to)).toBe("before");
+  expect(from.diagramClock![from.node]).toBeGreaterThan(0);
+  expect(to.diagramClock![from.node]).toBe(from.diagramClock![from.node]);
+  expect(miscounted(story)).toEqual([]);
+});
+
 describe("which keys count", () => {
   it("counts a key of the load from the user's first request on, with the load's requests", async () => {
     const lab = new DrivenLab();
@@ -114,7 +129,11 @@ describe("events that are recorded late", async () => {
   });
 
   it("give the same keyframes in the lab, or else none", () => {
-    const [inOrder, patient, forgetful] = [new RunningCount(), new RunningCount(), new RunningCount(20)];
+    const [inOrder, patient, forgetful] = [
+      new RunningCount(),
+      new RunningCount(),
+      new RunningCount({ kept: 20 }),
+    ];
     inOrder.take(events.toSorted(timeOrder));
     for (const count of [patient, forgetful]) {
       for (const moment of Map.groupBy(early, ({ at }) => at).values()) count.take(moment);
