@@ -339,7 +339,10 @@ function clockLabel(picture: Picture, mark: Dot): Label | null {
 function eventClockLabel(picture: Picture, mark: Dot, eventClock: EventClock): Label | null {
   const { countedOf, eventLog, lanes, selection } = picture;
   const { events } = mark.track;
-  const selected = mark.standing === "self" && selection?.kind === "event" && eventLog.event(selection.id);
+  const chosen = mark.standing === "self" && selection?.kind === "event" && eventLog.event(selection.id);
+  // A sign on another lane stands out too if it merges events of the past and of the future.
+  const selected = chosen && chosen.node === events[mark.start]!.node && chosen;
+  if (!selected && !isOneStep(mark)) return null;
   const [clock, before] = [countedOf(selected || events[mark.end - 1]!), events[mark.start - 1]];
   if (clock === null) return null;
   const parts = clockParts(clock, (before && countedOf(before)) ?? clock, lanes);

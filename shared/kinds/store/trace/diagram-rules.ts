@@ -103,6 +103,9 @@ function keysOfRaftSend(send: RecordedEvent, facts: Facts): readonly KeyName[] {
 }
 
 function keysOfRaft(event: RecordedEvent, facts: Facts): readonly KeyName[] {
+  // A snapshot brings the values of all keys. Only its last chunk is drawn.
+  const { number: chunk = 0, total } = detailOf(event, "SNAPSHOT");
+  if (chunk + 1 === total || detailOf(event, "raft-log").reason === "snapshot") return facts.allCounted(true);
   if (event.type === "send") return keysOfRaftSend(event, facts);
   // An acknowledgement counts until the majority is complete.
   if (event.name === "APPEND_ACK")
