@@ -59,6 +59,8 @@ export async function play(page: Page, id: string): Promise<ScenarioRunState> {
 }
 
 export async function choose(page: Page, name: string, content: string | Buffer): Promise<void> {
+  // The palette's shortcut works only once the page is drawn.
+  await page.getByRole("navigation", { name: "Places" }).waitFor();
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), command(page, "Import…")]);
   await chooser.setFiles({ name, mimeType: "application/octet-stream", buffer: Buffer.from(content) });
 }
