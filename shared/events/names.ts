@@ -13,6 +13,7 @@ import {
   object,
   oneOf,
   optional,
+  pair,
   record,
   text,
   texts,
@@ -102,6 +103,16 @@ const recoveryFacts = {
 };
 export type RecoveryFacts = Written<typeof recoveryFacts>;
 
+const treeReport = {
+  number,
+  all: mark,
+  tooMany: mark,
+  ring: optional(object({ nodes: texts, virtualNodes: number, n: number, zones: optional(record(text)) })),
+  keys: optional(list(pair(text, nullable(pair(text, number))))),
+};
+export type TreeReport = Written<typeof treeReport>;
+const merkle = optional(object(treeReport));
+
 /** Emitted by nodes. */
 export const nodeEvents = {
   /** First event of every life. */
@@ -111,6 +122,11 @@ export const nodeEvents = {
     clock: oneOf("new", "restored", "lost"),
     keys: optional(number),
     clockStore: optional(text),
+    /**
+     * The store's `ring`, and its `keys` with digest and size. One event of each later step that changes them has the
+     * changes.
+     */
+    merkle,
   },
   /**
    * The node has loaded its data from the disk: what it read, and how it handled damage, one sentence each. `held`
@@ -149,6 +165,7 @@ export const nodeEvents = {
     epoch: optional(number),
     onRing: optional(texts),
     offRing: optional(texts),
+    merkle,
   },
   /** The last lab that had joined the node has gone. */
   "trace-ended": {},

@@ -45,10 +45,14 @@ export const isProof = ({ node, name }: RecordedEvent): boolean =>
 export const reportsFailure = (event: RecordedEvent): boolean =>
   isProof(event) || (event.node === labLane && event.name === "property-broken");
 
-/** The event without its stored list of steps, which would flood a table of details and match every search. */
+/**
+ * The event without its stored list of steps, or its node's report of digests. These would flood a table of details and
+ * match every search.
+ */
 export function withoutExplanation(event: RecordedEvent): RecordedEvent {
-  if (!reportsFailure(event)) return event;
-  const { explanation: _, ...detail } = event.detail ?? {};
+  const field = reportsFailure(event) ? "explanation" : "merkle";
+  if (event.detail?.[field] === undefined) return event;
+  const { [field]: _, ...detail } = event.detail;
   return { ...event, detail };
 }
 

@@ -23,8 +23,11 @@ function flawsOf(events: readonly TraceEvent[]): string[] {
   const { algorithm, kind } = detailOf(events[0], "cluster");
   const flaws = new Set<string>();
   for (const event of events) {
-    const { type, detail = {} } = event;
-    if (type !== "local" && (algorithm !== undefined || event.detail === undefined)) continue;
+    // Any event of the store may carry its step's report of digests.
+    const [{ type }, { merkle, ...detail }] = [event, event.detail ?? {}];
+    if (fieldOf(event, "merkle") !== merkle) flaws.add(`${event.name}: merkle`);
+    const isBare = event.detail === undefined || (merkle !== undefined && Object.keys(detail).length === 0);
+    if (type !== "local" && (algorithm !== undefined || isBare)) continue;
     // Only the store, which names no kind, declares each of its messages.
     const isNamed = type === "local" || (type !== "lost" && kind === undefined);
     const name = isNamed ? event.name : type === "lost" ? "lost" : "send";

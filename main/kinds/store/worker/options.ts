@@ -1,4 +1,5 @@
 /** The options of a node of the store. */
+import { virtualNodesMax } from "../../../../shared/kinds/store/ring/ring.ts";
 import { z } from "zod";
 import { presets } from "../../../../shared/contract/state.ts";
 import { withoutAbsent } from "../../../../shared/fields.ts";
@@ -69,7 +70,7 @@ const schema = nodeOptions
     w: wholeNumber("--w", 1, 999).default(2),
     /** Allows R + W of N or less. */
     allowStaleReads: z.boolean().default(false),
-    virtualNodes: wholeNumber("--virtual-nodes", 1, 10_000).default(150),
+    virtualNodes: wholeNumber("--virtual-nodes", 1, virtualNodesMax).default(150),
   })
   .superRefine((options, context) => {
     const refuse = (message: string) => context.addIssue({ code: "custom", message });

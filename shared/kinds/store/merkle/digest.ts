@@ -19,6 +19,8 @@ import { sha256Hex } from "../../../text/sha256.ts";
 import { utf8Length } from "../../../text/utf8.ts";
 
 export const digestBytes = 16;
+/** A node with more keys reports no digests to a lab. */
+export const reportedKeysMax = 20_000;
 
 export interface Digest {
   /** The first {@link digestBytes} bytes of the hash. */

@@ -244,6 +244,10 @@ export class MerkleTree {
 /** Also over the roots of several trees. */
 export const hashOfHashes = (hashes: readonly string[]) => shortHash(`\u0001${hashes.join()}`);
 
+/** One hash over several ranges, which must be sorted. */
+export const rootOver = (ranges: readonly string[], rootOf: (range: string) => string): string =>
+  ranges.length === 0 ? emptyHash : hashOfHashes(ranges.flatMap((range) => [range, rootOf(range)]));
+
 const shortHash = (data: string | Uint8Array) => sha256Hex(data).slice(0, 2 * digestBytes);
 
 function entriesUnder(node: Node): Entry[] {

@@ -22,6 +22,7 @@ export function presentDetail(replica: Replica): Detail {
   return {
     keys: replica.keys.size,
     ...heldDetail(replica),
+    ...replica.treeReport,
     epoch,
     onRing: nodes.filter(isCounted).map(({ node }) => node),
     offRing: nodes.filter((record) => !isCounted(record)).map(({ node }) => node),

@@ -56,6 +56,7 @@ import { Parts } from "./parts.ts";
 import { type Obstacle, Readiness } from "./readiness.ts";
 import { StepNotes } from "./step-notes.ts";
 import { StrongRequests } from "./strong-requests.ts";
+import { TreeReports } from "./tree-reports.ts";
 import type {
   DataRequest,
   Input,
@@ -96,6 +97,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   readonly #strong: StrongRequests;
   readonly #cutter: Cutter;
   readonly #readiness: Readiness;
+  readonly #treeReports: TreeReports;
   /** The saved rows of Raft, until the first step has used them. */
   readonly #raftRows: Mutation[];
   readonly #rare: RarePaths;
@@ -127,6 +129,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     this.#rare = rare;
     this.#out = new StoreOutbox(config, restored, now);
     this.#parts = new Parts(config, restored, this.#out, now, (other) => this.#readiness.awaits(other));
+    this.#treeReports = new TreeReports(this.#parts);
     this.#application = new Broadcast(node, restored.broadcast);
     const rows = Map.groupBy(restored.tables ?? [], ({ module }) => belongsToRaft(module));
     const calls = new Calls(config, rows.get(false) ?? [], this.#out);
@@ -156,6 +159,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       this.#config.tracesDecisions?.() === true
         ? (this.#out.lab ?? new StepNotes(this.#config.tracesOptions ?? (() => false)))
         : undefined;
+    this.#treeReports.begin(this.#out.lab !== undefined);
     this.#deadline = undefined;
     if (this.#zoneRefusal !== null) this.#start = null;
     if (!this.#hasLeft && this.#zoneRefusal === null) {
@@ -178,7 +182,8 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     }
     this.#readiness.update();
     const taken = this.#options.addedTo(this.#out.take());
-    const output = this.#out.lab?.addedTo(taken) ?? taken;
+    const { lab } = this.#out;
+    const output = lab === undefined ? taken : this.#treeReports.addedTo(lab.addedTo(taken));
     const isSeveral = output.messages.length > 1;
     const isReversed = isSeveral && this.#rare.buggify("messages of a step in reverse order");
     return isReversed ? { ...output, messages: output.messages.toReversed() } : output;
@@ -344,6 +349,11 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   get merkle(): KeyRanges | null {
     this.#deadline = this.#partsDeadline = undefined; // Reading them may bring them up to date.
     return this.#parts.antiEntropy.upToDateRanges;
+  }
+
+  /** The ring and all digests, as a field of an event. */
+  get treeReport(): Detail {
+    return this.#treeReports.present;
   }
 
   /** The hints: writes that this node keeps for owners that cannot be reached. */

@@ -23,6 +23,7 @@ import { placesOf, spreadOverZones, type Zones, zonesAmong } from "./zones.ts";
 /** Positions on the ring: 0 to ringSize - 1. */
 export const ringSize = 2 ** 32;
 const defaultVirtualNodes = 150;
+export const virtualNodesMax = 10_000;
 
 export interface RingPoint {
   readonly position: number;

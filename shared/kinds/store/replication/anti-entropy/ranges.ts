@@ -6,7 +6,7 @@
  */
 import { asKey, type Key, type NodeId } from "../../../../ids.ts";
 import { MerkleForest, type KeyPosition } from "../../merkle/forest.ts";
-import { emptyHash, hashOfHashes } from "../../merkle/tree.ts";
+import { emptyHash, hashOfHashes, rootOver } from "../../merkle/tree.ts";
 import { placesOf } from "../../ring/zones.ts";
 import type { PartOptions } from "../part.ts";
 
@@ -96,8 +96,7 @@ export class KeyRanges {
    * range.
    */
   rootOver(ranges: readonly string[]): string {
-    if (ranges.length === 0) return emptyHash;
-    return hashOfHashes(ranges.flatMap((range) => [range, this.root(range)]));
+    return rootOver(ranges, (range) => this.root(range));
   }
 
   #placesOf(nodes: readonly NodeId[]): readonly string[] {
