@@ -40,8 +40,8 @@ const delayDecay = 0.8;
 const usualInterval = 1_000;
 /** Total number of rows in all kept states, which limits them to some hundred megabytes. */
 const rowsMax = 1_000_000;
-const rowsOf = ({ keys, losses, siblings, served }: State) =>
-  keys.size + losses.size + siblings.size + served.size;
+const rowsOf = ({ keys, losses, siblings, served, digests }: State) =>
+  keys.size + losses.size + siblings.size + served.size + digests.size;
 
 interface Kept extends Omit<Keyframe, "state"> {
   readonly state: State;

@@ -1,4 +1,4 @@
-/** The store's part of a session's state: its settings, Raft groups, siblings, discarded writes and moves. */
+/** The store's part of a session's state: its settings, Raft groups, siblings, discarded writes, moves and digests. */
 import type { Key, NodeId } from "../../../ids.ts";
 import { isStore, startsCluster } from "../../../trace/cluster.ts";
 import { isRecord, text } from "../../../events/detail.ts";
@@ -7,6 +7,7 @@ import type { CommonState, ModelNode } from "../../../trace/state/fold.ts";
 import { isPresent } from "../../../trace/state/present.ts";
 import type { Loss } from "../../../trace/keys/versions.ts";
 import { lossOf } from "./replicas/key-history.ts";
+import { type DigestModel, type DigestState, emptyDigests, foldDigests } from "./divergence/digests.ts";
 import { ownershipIn } from "./divergence/placement.ts";
 import type { ModelMove, Replication } from "./owners.ts";
 import { foldRaft, noRaft, numberIn, type RaftState } from "./raft/state.ts";
@@ -15,7 +16,7 @@ import { changesRole } from "./raft/role-spans.ts";
 import { type DetailOf, detailOf, isLab, isLocal } from "../../../events/typed.ts";
 import { zoneToldBy } from "../../../trace/zones.ts";
 
-interface StoreState extends SiblingsState {
+interface StoreState extends SiblingsState, DigestState {
   /** Null unless the session has a cluster of the store. */
   replication: Replication | null;
   raft: RaftState;
@@ -25,7 +26,7 @@ interface StoreState extends SiblingsState {
   readonly moves: Map<string, ModelMove>;
 }
 
-interface StoreModel extends Readonly<Omit<StoreState, "siblings">> {
+interface StoreModel extends Readonly<Omit<StoreState, "siblings" | keyof DigestState>>, DigestModel {
   /** Keys of which an owner holds siblings. */
   readonly conflicts: ReadonlyMap<Key, ModelConflict>;
 }
@@ -48,12 +49,16 @@ function emptyStoreState(): StoreState {
     siblings: new Map(),
     losses: new Map(),
     moves: new Map(),
+    ...emptyDigests(),
   };
 }
 
 function storeModelOf(state: StoreState, nodes: ReadonlyMap<NodeId, ModelNode>): StoreModel {
-  const { replication, raft, losses, moves } = state;
+  const { replication, raft, losses, moves, digests, trees, isPart } = state;
   return {
+    digests,
+    trees,
+    isPart,
     replication,
     raft,
     losses,
@@ -66,6 +71,7 @@ function foldStore(state: StoreState & Pick<CommonState, "cluster">, event: Reco
   if (state.cluster !== null && !isStore(state.cluster)) return;
   const { name, op, key } = event;
   foldSiblings(state, event);
+  foldDigests(state, event);
   state.raft = foldRaft(state.raft, event);
   foldZones(state, event);
   if (startsCluster(event)) state.replication = replicationOf(detailOf(event, "cluster"));

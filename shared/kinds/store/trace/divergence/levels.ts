@@ -20,8 +20,12 @@ export interface TreeNode {
   readonly isEmpty: boolean;
   /** Number of differing keys below it; 0 if that is not known. */
   readonly differing: number;
-  /** Of both nodes, where a comparison has sent them and they are still current. See ./hashes.ts. */
+  /** Of both nodes: from their trees (./tree-diff.ts), or else where a comparison has sent them (./hashes.ts). */
   readonly hashes?: readonly [string, string];
+  /** "inFlight": it differs only by writes in flight. "repaired": it has just become equal. */
+  readonly tone?: "inFlight" | "repaired";
+  /** The side whose hash or state the shown message carried. */
+  readonly carriedFrom?: 0 | 1;
 }
 
 export interface Level {
@@ -76,7 +80,7 @@ export function levelsOf(diff: PairDiff, lead: LeafPosition | null): Level[] {
 const isInner = (keys: readonly SharedKey[]) =>
   [0, 1].some((side) => keys.filter(({ held }) => held[side] !== "").length > leafMax);
 
-const childrenOf = (prefix: string) =>
+export const childrenOf = (prefix: string) =>
   Array.from({ length: fanout }, (_, digit) => prefix + digit.toString(16));
 
 const levelOf = (kind: Level["kind"], treeNodes: readonly TreeNode[], way: string | undefined): Level => ({

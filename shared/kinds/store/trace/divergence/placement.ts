@@ -84,11 +84,15 @@ export function placementIn(model: Members): Placement | null {
   const { replication } = model;
   if (replication === null || replication.virtualNodes < 1) return null;
   const ring = ringIn(model);
-  if (ring.nodes.length === 0) return null;
+  return ring.nodes.length === 0 ? null : placementOn(ring, replication.n);
+}
+
+/** The ring must have a node. */
+export function placementOn(ring: Ring, n: number): Placement {
   const known = placements.get(ring) ?? new Map<number, Placement>();
   placements.set(ring, known);
-  if (!known.has(replication.n)) known.set(replication.n, new Placement(ring, Math.max(1, replication.n)));
-  return known.get(replication.n)!;
+  if (!known.has(n)) known.set(n, new Placement(ring, Math.max(1, n)));
+  return known.get(n)!;
 }
 
 /** Tells whether a node owns a key, quickly enough for each frame. Without a ring, each node does that has not left. */
