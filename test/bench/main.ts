@@ -40,6 +40,7 @@ import { shortCommands, startToCluster } from "./start.ts";
 import { storageMillion } from "./storage-view.ts";
 import { systemEtcd, systemLatency } from "./system.ts";
 import { eventToScreen, frames, framesSlow, pageMemory } from "./window.ts";
+import { digests } from "./digests.ts";
 import { causes } from "./causes.ts";
 
 const benches: Record<string, () => Promise<void>> = {
@@ -65,6 +66,7 @@ const benches: Record<string, () => Promise<void>> = {
   causes,
   merkle,
   "merkle-update": merkleUpdate,
+  digests,
   "recover-5": recoverFive,
   "recover-1m": recoverMillion,
   "recover-tail": recoverTail,

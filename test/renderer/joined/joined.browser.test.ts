@@ -97,12 +97,16 @@ describe("a joined cluster", () => {
 
   it("shows the data from before, and follows a write of another client", async () => {
     const outside = await joinOutside();
-    await real.panel("merkle").getByText("Their 30 shared keys are identical.").waitFor();
+    await real
+      .panel("merkle")
+      .getByText(/^([0-9a-f]{4}) = \1$/)
+      .first()
+      .waitFor();
     await outside.nodes[2].put("cart", "milk");
     await writeOf(real.page, "milk").waitFor();
     await real.panel("ring").getByText("cart belongs to nodes 2, 1, 3").waitFor();
     await outside.nodes[2].put("item-7", "y");
-    await labelOf(real.page, "x").first().waitFor();
+    await labelOf(real.page, "item-7: x").first().waitFor();
   });
 
   it("has controls that say why they cannot work, and asks before a card writes into it", async () => {
@@ -165,8 +169,9 @@ describe("a joined cluster", () => {
     await real.enlarge("merkle");
     await page.getByLabel("Replica", { exact: true }).selectOption("node-1");
     await page.getByLabel("Other replica", { exact: true }).selectOption("node-2");
-    await sees("node-2: eggs");
+    await page.getByRole("list", { name: "At node-2" }).getByText("eggs").waitFor();
     outside.gate.shut();
+    await sees("The recording has a gap of node-2. Only exchanged hashes are shown.");
     await sees("node-2: not known");
     expect(real.complaints).toEqual([]);
   });

@@ -1,6 +1,6 @@
-/** The lists beside the large tree: the pair, the keys that differ, and the comparisons so far. */
+/** The choices of the large tree: the pair, the keys that differ, and the comparisons so far. */
 import { ChevronDown } from "lucide-react";
-import { useState } from "react";
+import { type PropsWithChildren, useState } from "react";
 import type { Focus } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import type { Pair } from "../../../../shared/kinds/store/trace/divergence/placement.ts";
 import type { TimeMs } from "../../../../shared/ids.ts";
@@ -33,7 +33,6 @@ interface Props {
 export function Choices(props: Props) {
   return (
     <div className={styles["choices"]}>
-      <PairForm {...props} />
       <Keys focus={props.focus} />
       <Exchanges {...props} />
     </div>
@@ -42,7 +41,7 @@ export function Choices(props: Props) {
 
 const options = (names: readonly string[]) => names.map((node) => [node, node] as const);
 
-function PairForm({ focus, choice, onChoose }: Props) {
+export function PairForm({ focus, choice, onChoose, children }: PropsWithChildren<Omit<Props, "now">>) {
   const isLive = useLab((state) => state.mode.kind === "live");
   const [from, to] = choice.pair ?? focus.diff.pair;
   const nodes = [...new Set([...focus.placement.nodes, from, to])];
@@ -50,34 +49,33 @@ function PairForm({ focus, choice, onChoose }: Props) {
   const choose = (pair: Pair) => onChoose({ ...noChoice, pair });
   const compare = async () => {
     const answer = await labStore.getState().run("merkle.compare", { from, to });
-    if (answer !== undefined) onChoose({ pair: choice.pair, exchange: answer.exchange, count: null });
+    if (answer !== undefined) onChoose({ ...noChoice, pair: choice.pair, exchange: answer.exchange });
   };
   return (
-    <section aria-label="The two replicas">
-      <div className={styles["pair"]}>
-        <Select
-          aria-label="Replica"
-          value={from}
-          onValue={(node) => choose([node, node === to ? from : to])}
-          options={options(nodes)}
-        />
-        <Select
-          aria-label="Other replica"
-          value={to}
-          onValue={(node) => choose([from, node])}
-          options={options(nodes.filter((node) => node !== from))}
-        />
-        {isLive && (
-          <Button problem={refusal} onClick={() => void compare()}>
-            Compare now
-          </Button>
-        )}
-      </div>
+    <section aria-label="The two replicas" className={styles["pair"]} data-control>
+      <Select
+        aria-label="Replica"
+        value={from}
+        onValue={(node) => choose([node, node === to ? from : to])}
+        options={options(nodes)}
+      />
+      <Select
+        aria-label="Other replica"
+        value={to}
+        onValue={(node) => choose([from, node])}
+        options={options(nodes.filter((node) => node !== from))}
+      />
+      {isLive && (
+        <Button problem={refusal} onClick={() => void compare()}>
+          Compare now
+        </Button>
+      )}
       <Toggle
         label="Follow the differences"
-        checked={choice.pair === null && choice.exchange === null}
+        checked={choice.pair === null && choice.exchange === null && choice.opened === null}
         onChange={(isOn) => (isOn ? onChoose(noChoice) : choose([from, to]))}
       />
+      {children}
     </section>
   );
 }

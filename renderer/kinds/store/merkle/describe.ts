@@ -1,7 +1,7 @@
 /** The messages and the outcome of a comparison, and the boxes of the tree, in words. */
 import type { Agreement } from "../../../../shared/kinds/store/trace/divergence/differences.ts";
 import { mendDuring } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
-import type { TreeNode } from "../../../../shared/kinds/store/trace/divergence/levels.ts";
+import type { Level, TreeNode } from "../../../../shared/kinds/store/trace/divergence/levels.ts";
 import {
   type MerkleExchange,
   type ExchangeMessage,
@@ -11,7 +11,7 @@ import {
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { detailOf } from "../../../../shared/events/typed.ts";
 import { describeCarrier } from "../../../../shared/kinds/store/trace/replicas/carriers.ts";
-import { bytesText, plural } from "../../../base/format.ts";
+import { bytesText, groupedCount, plural } from "../../../base/format.ts";
 
 /** Whether all replicas of the cluster agree. `isBusy`: writes are in flight all the time. */
 export function describeCluster(
@@ -41,7 +41,7 @@ function describeContent({ kind, from, to, hashes: count, send }: ExchangeMessag
     case "COMPARE":
       if (level === 0) return `${from} sends ${to} one hash over all their shared keys.`;
       if (level === 1) return `${from} sends the root hash of each range, ${plural(count, "range")}.`;
-      return `${from} expands the subtrees that differ: ${plural(count, "hash", "hashes")} of level ${level}.`;
+      return `${from} opens what differs, and sends the hashes of ${plural(count, "subtree")}.`;
     case "COMPARED":
       if (count === 0 && level === 0) return `${from} responds: its hash is the same, so no key differs.`;
       if (count === 0) return `${from} responds: these hashes are the same now.`;
@@ -96,6 +96,13 @@ export const signs = { equal: "=", differs: "≠", open: "?", unknown: "?" } as 
 
 const shortDigits = 4;
 
+/** The beginnings of two hashes. Different hashes never look the same. */
+export function shownHashes([left, right]: readonly [string, string]): readonly [string, string] {
+  const same = Array.from(left).findIndex((digit, index) => digit !== right[index]);
+  const digits = Math.max(shortDigits, same + 1);
+  return [left.slice(0, digits), right.slice(0, digits)];
+}
+
 /** "9f3a ≠ c017". Beside the path, equal hashes are written once. Without hashes, the verdict. */
 export function treeNodeLabel(
   { verdict, isEmpty, hashes }: TreeNode,
@@ -107,14 +114,8 @@ export function treeNodeLabel(
     return { equal: "equal", differs: isPast ? "differed" : "differs", open: "?", unknown: "not known" }[
       verdict
     ];
-  const [left, right] = hashes;
-  // Different hashes never look the same.
-  const digits = Math.max(
-    shortDigits,
-    Array.from(left).findIndex((digit, index) => digit !== right[index]) + 1,
-  );
-  const shown = verdict === "equal" && !isOnPath ? [left] : hashes;
-  return shown.map((hash) => hash.slice(0, digits) || "empty").join(` ${signs[verdict]} `);
+  const shown = shownHashes(hashes).slice(0, verdict === "equal" && !isOnPath ? 1 : 2);
+  return shown.map((hash) => hash || "empty").join(` ${signs[verdict]} `);
 }
 
 /** For siblings that share a box: "7 equal", "2 of 7 differ". */
@@ -125,4 +126,25 @@ export function groupLabel(treeNodes: readonly TreeNode[], isPast: boolean): str
   if (differing > 0) return differing === all ? `${all} ${verb}` : `${differing} of ${all} ${verb}`;
   if (treeNodes.some(({ verdict }) => verdict !== "equal")) return `${all} more`;
   return `${all} ${treeNodes.every(({ isEmpty }) => isEmpty) ? "empty" : "equal"}`;
+}
+
+const verdictLabels: Readonly<Record<TreeNode["verdict"], string>> = {
+  equal: "equal",
+  differs: "differs",
+  open: "not compared yet",
+  unknown: "not known",
+};
+
+export function describeTreeNode(
+  { kind }: Level,
+  { name, verdict, isEmpty, differing, hashes }: TreeNode,
+): string {
+  const range = `The key range of ${name.replaceAll(",", ", ")}`;
+  const what = { root: "The root", ranges: range, branches: `Subtree ${name}`, keys: name }[kind];
+  const count = differing > 0 && kind !== "keys" ? ` in ${groupedCount(differing)} of its keys` : "";
+  const sent =
+    hashes === undefined ? "" : ` (${hashes.map((hash) => hash.slice(0, 8) || "empty").join(", ")})`;
+  return isEmpty && verdict === "equal"
+    ? `${what}: empty`
+    : `${what}: ${verdictLabels[verdict]}${count}${sent}`;
 }

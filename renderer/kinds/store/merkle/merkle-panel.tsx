@@ -2,6 +2,7 @@
 import { GitCompareArrows } from "lucide-react";
 import { useState } from "react";
 import { isUnderLoad } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
+import { isDown } from "../../../../shared/trace/faults/processes.ts";
 import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import { noSubject } from "../../../../shared/trace/search/subject.ts";
 import { useLab } from "../../../base/store.ts";
@@ -9,11 +10,17 @@ import { cx } from "../../../base/ui/cx.ts";
 import { EmptyState } from "../../../base/ui/empty-state.tsx";
 import { chooseSubject, useSubject } from "../../../base/subject.ts";
 import { Button } from "../../../base/ui/button.tsx";
-import { Choices, ClusterVerdict } from "./choices.tsx";
+import { Toggle } from "../../../base/ui/toggle.tsx";
+import { agoText } from "../../../base/format.ts";
+import { Choices, ClusterVerdict, PairForm } from "./choices.tsx";
 import { describeCluster } from "./describe.ts";
+import { DiffFigure } from "./diff-figure.tsx";
+import type { DiffScene } from "./diff-scene.ts";
+import { describeLack } from "./diff-sentences.ts";
 import { DifferButton } from "./differ-button.tsx";
 import { ExchangeSteps } from "./exchange-steps.tsx";
 import styles from "./merkle.module.css";
+import type { Scene } from "./scene.ts";
 import { TreeFigure } from "./tree-figure.tsx";
 import { noChoice, useScene, type Choice, useShownPair } from "./use-scene.ts";
 
@@ -47,11 +54,14 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   const [chosen, setChoice] = useChoice();
   /** The caption is read aloud only to somebody who has asked for a repair: it changes with every write. */
   const [hasActed, setActed] = useState(false);
-  const choice = hasLists ? chosen : noChoice;
-  const shown = useScene(choice);
-  const { model, focus, scene } = shown;
+  const [areListsOpen, setListsOpen] = useState(false);
+  const choice = hasLists ? chosen : { ...noChoice, opened: isLarge ? chosen.opened : null };
+  const shown = useScene(choice, hasLists);
+  const { model, focus, scene, hashed, lack } = shown;
   if (focus === null || scene === null) return <NoPair model={model} />;
   const { exchange } = focus;
+  const atMoment = hashed?.focus ?? focus;
+  const ago = hashed?.isEarlier === true ? `${agoText(model.at - atMoment.at)} ago: ` : "";
   // An empty tree explains nothing. Who enlarges the view gets it all the same, with the comparisons.
   const isEmpty =
     !isLarge &&
@@ -65,7 +75,7 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
       <p aria-live={hasActed && model.load?.running !== true ? "polite" : "off"} aria-atomic>
         <span>{fact}</span> <span>{consequence}</span>
       </p>
-      {shown.canAct && (
+      {shown.canAct && choice.count === null && (
         <DifferButton
           shown={shown}
           focus={focus}
@@ -80,12 +90,19 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   return (
     <div className={cx(styles["panel"], styles[isLarge ? "large" : "small"])}>
       <div className={styles["picture"]} data-picture="merkle" data-about={focus.diff.pair.join(" and ")}>
-        {!isEmpty && (
-          <ClusterVerdict
-            text={describeCluster(focus.cluster, isUnderLoad(model))}
-            others={isLarge ? [] : focus.others}
-          />
-        )}
+        <div className={styles["top"]}>
+          {hasLists && (
+            <PairForm focus={focus} choice={choice} onChoose={setChoice}>
+              <Toggle label="List comparisons" checked={areListsOpen} onChange={setListsOpen} />
+            </PairForm>
+          )}
+          {!isEmpty && (
+            <ClusterVerdict
+              text={ago + describeCluster(atMoment.cluster, isUnderLoad(hashed?.model ?? model))}
+              others={hasLists && areListsOpen ? [] : atMoment.others}
+            />
+          )}
+        </div>
         {isLarge && text}
         {isEmpty ? (
           <EmptyState icon={GitCompareArrows} title="Do two replicas agree?">
@@ -94,23 +111,62 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
               key.
             </p>
           </EmptyState>
+        ) : isLarge && hashed !== null ? (
+          <DiffFigure scene={hashed} focus={focus} onOpen={(opened) => setChoice({ ...choice, opened })} />
         ) : (
-          <TreeFigure scene={scene} focus={focus} now={model.at} isLarge={isLarge} />
+          <TreeFigure
+            scene={hashed === null ? scene : alongPath(hashed)}
+            focus={atMoment}
+            now={model.at}
+            isLarge={isLarge}
+          />
         )}
+        {lack !== null && !isEmpty && <p className={styles["hint"]}>{describeLack(lack)}</p>}
+        {isLarge && hashed !== null && <Legend scene={hashed} />}
         {!isLarge && text}
         {hasLists && exchange !== null && (
           <ExchangeSteps
             key={exchange.id}
             exchange={exchange}
-            chosen={choice.exchange === exchange.id ? choice.count : null}
-            onChoose={(count) => setChoice({ pair: choice.pair, exchange: exchange.id, count })}
+            chosen={shown.count}
+            onChoose={(count) => setChoice({ ...noChoice, pair: choice.pair, exchange: exchange.id, count })}
           />
         )}
       </div>
-      {hasLists && <Choices focus={focus} now={model.at} choice={choice} onChoose={setChoice} />}
+      {hasLists && areListsOpen && (
+        <Choices
+          focus={{ ...atMoment, key: focus.key }}
+          now={model.at}
+          choice={choice}
+          onChoose={setChoice}
+        />
+      )}
     </div>
   );
 }
+
+function Legend({ scene: { diff, model, levels, message } }: { readonly scene: DiffScene }) {
+  const down = diff.pair.filter((node) => isDown(model.nodes.get(node)?.status ?? "running"));
+  const hasMarks = levels.some(({ treeNodes }) => treeNodes.some((box) => "carriedFrom" in box));
+  return (
+    <p className={styles["hint"]}>
+      {down.map((node) => `${node} is down, so its last tree is shown. `)}
+      Each box has two hashes: {diff.pair.join(" above ")}.{" "}
+      {diff.rings === null && <span data-control>Click a box to open it. </span>}
+      {hasMarks && (
+        <>
+          <mark>Marked</mark>: what this message from {message!.from} carried.
+        </>
+      )}
+    </p>
+  );
+}
+
+/** The small view has no row for a range that is the only one. */
+const alongPath = (scene: DiffScene): Scene => ({
+  ...scene,
+  levels: scene.levels.filter(({ kind, treeNodes }) => kind !== "ranges" || treeNodes.length > 1),
+});
 
 /** A pair or a comparison stays chosen until the user chooses another subject. */
 function useChoice(): readonly [Choice, (choice: Choice) => void] {

@@ -69,7 +69,7 @@ const keyStates = {
   unknown: "This key is not known yet.",
 } as const;
 
-function describeRepair({ diff, by }: Repair): [string, string] {
+export function describeRepair({ diff, by }: Repair): [string, string] {
   const count = diff.differing.length;
   return [
     `${differingShare(diff)} differed.`,
@@ -122,7 +122,7 @@ export function obstacleOf(model: SessionModel, pair: Pair): { why: string; help
   return isCut ? { why: "A partition separates them", help: "Heal the network" } : null;
 }
 
-function adviceFor({ pair }: PairDiff, { model, canAct }: Setting): string {
+export function adviceFor({ pair }: Pick<PairDiff, "pair">, { model, canAct }: Setting): string {
   const obstacle = obstacleOf(model, pair);
   const wiped = pair.find((node) => model.nodes.get(node)?.disk === "wipe");
   const refilled = pair.find((node) => refillOf(model, node) === "under way");

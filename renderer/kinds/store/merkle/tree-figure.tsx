@@ -2,13 +2,16 @@
 import type { Level, TreeNode } from "../../../../shared/kinds/store/trace/divergence/levels.ts";
 import type { Focus } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import type { TimeMs } from "../../../../shared/ids.ts";
+import { useLab } from "../../../base/store.ts";
 import { cx } from "../../../base/ui/cx.ts";
 import { useSize } from "../../../base/ui/use-size.ts";
-import { groupedCount } from "../../../base/format.ts";
+import { describeTreeNode } from "./describe.ts";
 import { type Layout, layoutOf, type Row, type TreeBox } from "./layout.ts";
 import { describeLevel, type Scene } from "./scene.ts";
+import { hasEqualVersions } from "./key-verdict.ts";
 import { KeyValues, useCompared } from "./key-values.tsx";
 import styles from "./tree.module.css";
+import { toldApart } from "./value-box.ts";
 
 export function TreeFigure(props: {
   readonly scene: Scene;
@@ -17,7 +20,11 @@ export function TreeFigure(props: {
   readonly isLarge: boolean;
 }) {
   const { scene, focus, isLarge } = props;
-  const compared = useCompared(focus, props.now);
+  const eventLog = useLab((state) => state.eventLog);
+  const states = useCompared(focus, props.now);
+  const found = states && toldApart(eventLog, states);
+  const isHidden = found !== null && scene.values === "differs" && hasEqualVersions(found);
+  const compared = isHidden ? { ...found, key: `${found.key}: contexts or records differ` } : found;
   const [element, size] = useSize<HTMLDivElement>();
   const layout = size && layoutOf(scene, compared, size, isLarge);
   const captions = scene.levels.map((level) => describeLevel(level, scene.isPast));
@@ -85,15 +92,25 @@ function ValuesBox(
   );
 }
 
+/** A repaired box is drawn like one that differs, in another colour. */
+function classesOf({ treeNodes, verdict }: TreeBox): (string | undefined)[] {
+  const alike = treeNodes.filter((each) => each.verdict === verdict);
+  const tone = alike.every((each) => each.tone === alike[0]!.tone) ? alike[0]!.tone : undefined;
+  return [
+    styles[tone === undefined ? verdict : "differs"],
+    tone && styles[tone === "repaired" ? "past" : tone],
+  ];
+}
+
 function Edges({ row, above }: { readonly row: Row; readonly above: Row }) {
   const parent = above.boxes.find(({ isOnPath }) => isOnPath);
   if (parent === undefined) return null;
-  return row.boxes.map(({ x, y, height, verdict, isOnPath, treeNodes }) => (
+  return row.boxes.map((box) => (
     <path
-      key={`${treeNodes[0]!.name} ${verdict}`}
-      className={cx(styles[isOnPath ? "way" : "edge"], styles[verdict])}
-      pathLength={isOnPath ? 1 : undefined}
-      d={`M${parent.x} ${parent.y + height / 2}L${x} ${y - height / 2}`}
+      key={`${box.treeNodes[0]!.name} ${box.verdict}`}
+      className={cx(styles[box.isOnPath ? "way" : "edge"], ...classesOf(box))}
+      pathLength={box.isOnPath ? 1 : undefined}
+      d={`M${parent.x} ${parent.y + box.height / 2}L${box.x} ${box.y - box.height / 2}`}
     />
   ));
 }
@@ -102,29 +119,19 @@ function HashBox({ level, box }: { readonly level: Level; readonly box: TreeBox 
   const { x, y, width, height, treeNodes, verdict } = box;
   const isEmpty = !box.isOnPath && verdict === "equal" && treeNodes.every((treeNode) => treeNode.isEmpty);
   return (
-    <g className={cx(styles["treeNode"], styles[verdict], isEmpty && styles["empty"])}>
+    <g className={cx(styles["treeNode"], ...classesOf(box), isEmpty && styles["empty"])}>
       <title>{treeNodes.map((treeNode) => describeTreeNode(level, treeNode)).join("\n")}</title>
-      <rect x={x - width / 2} y={y - height / 2} width={width} height={height} rx={height / 5} />
+      <rect
+        className={cx(treeNodes.some((each) => "carriedFrom" in each) && styles["carried"])}
+        x={x - width / 2}
+        y={y - height / 2}
+        width={width}
+        height={height}
+        rx={height / 5}
+      />
       <text className={cx(box.isHash && styles["hash"])} x={x} y={y}>
         {box.text}
       </text>
     </g>
   );
-}
-
-const verdictLabels: Readonly<Record<TreeNode["verdict"], string>> = {
-  equal: "equal",
-  differs: "differs",
-  open: "not compared yet",
-  unknown: "not known",
-};
-
-function describeTreeNode({ kind }: Level, { name, verdict, isEmpty, differing, hashes }: TreeNode): string {
-  const range = `The key range of ${name.replaceAll(",", ", ")}`;
-  const what = { root: "The root", ranges: range, branches: `Subtree ${name}`, keys: name }[kind];
-  const count = differing > 0 && kind !== "keys" ? ` in ${groupedCount(differing)} of its keys` : "";
-  const sent = hashes === undefined ? "" : ` (${hashes.map((hash) => hash || "empty").join(", ")})`;
-  return isEmpty && verdict === "equal"
-    ? `${what}: empty`
-    : `${what}: ${verdictLabels[verdict]}${count}${sent}`;
 }

@@ -78,6 +78,17 @@ export function comparedIn(
   return { key, sides, recent: recentValues(now) };
 }
 
+/** Two versions may have the same text, as two tombstones do. Then each gets its dot. */
+export function toldApart(eventLog: EventLog, compared: Compared): Compared {
+  const all = compared.sides.flatMap(({ values }) => values);
+  const named = (value: Value): Value => {
+    const text = `${value.whole} ${dotLabel(eventLog, value.id)}`;
+    const hasTwin = value.id !== "" && all.some(({ id, whole }) => whole === value.whole && id !== value.id);
+    return hasTwin ? { ...value, whole: text, text } : value;
+  };
+  return { ...compared, sides: compared.sides.map((side) => ({ ...side, values: side.values.map(named) })) };
+}
+
 /** For each side, whether the arrow leads from it to the other. A repair that only third nodes made has no arrow. */
 export function arrowHeads(
   sides: readonly Pick<Side, "gives" | "isSource">[],

@@ -13,8 +13,10 @@ import {
   stepNames,
   takeStep,
 } from "../../../shared/improvised/replicas/steps.ts";
+import { sentFalsehoods } from "../../../shared/improvised/replicas/trees.ts";
 import { type NodeTruth, type TableRow, truthOf } from "../../../shared/improvised/replicas/truth.ts";
 import { RunningLab } from "../running-lab.ts";
+import { builtRanges, servedRanges } from "./real-trees.ts";
 
 /** Events and tables cannot be read in one moment. So a difference counts when it lasts for this many readings. */
 const readingsMax = 60;
@@ -29,7 +31,13 @@ export const truthAt = ({ id, address }: NodeState): Promise<NodeTruth> =>
 async function readOnce(lab: RunningLab): Promise<string[]> {
   const running = (await lab.state()).nodes.filter(({ status }) => status === "running");
   const truths = await Promise.all(running.map(truthAt));
-  return falsehoods(EventLog.of(await lab.recorded()), truths);
+  const served = await Promise.all(running.map((node) => servedRanges(node)));
+  const eventLog = EventLog.of(await lab.recorded());
+  const ofTrees = running.flatMap(({ id }, index) => {
+    const built = builtRanges(eventLog, id);
+    return built === served[index] ? [] : `Merkle trees: ${id} has ${served[index]}, not ${built}`;
+  });
+  return [...falsehoods(eventLog, truths), ...ofTrees];
 }
 
 export async function lastingFalsehoods(lab: RunningLab): Promise<string[]> {
@@ -69,7 +77,8 @@ export async function playReal(
       const findings = (await lastingFalsehoods(lab)).map((text) => `${text}, after step ${step} (${name})`);
       if (findings.length > 0) return { findings, done };
     }
-    return { findings: clockFlaws({ seed, events: await lab.recorded() }), done };
+    const events = await lab.recorded();
+    return { findings: [...clockFlaws({ seed, events }), ...sentFalsehoods(EventLog.of(events))], done };
   } finally {
     await lab.close();
   }

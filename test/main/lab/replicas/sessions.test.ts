@@ -4,6 +4,7 @@ import { drawFrom } from "../../../../shared/draw.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { clockFlaws } from "../../../shared/improvised/clocks/check.ts";
 import { keySentence } from "../../../shared/improvised/replicas/compare.ts";
+import { compared, sentFalsehoods } from "../../../shared/improvised/replicas/trees.ts";
 import { eventually, RunningLab } from "../running-lab.ts";
 import { lastingFalsehoods, takeRealStep } from "./real-session.ts";
 
@@ -42,6 +43,15 @@ it("a resumed session begins with the values, tombstones and strong keys that su
     "A strong key: Raft orders its writes. “bob” is in a log, and the recording does not show yet whether it is committed.",
   ]);
   await eventually(async () => expect(keySentence(EventLog.of(await lab.recorded()), "lock")).toBe(applied));
+
+  await lab.untilAlive(["node-1", "node-2", "node-3"]);
+  await lab.call("merkle.compare", { from: node, to: "node-3" });
+  await eventually(async () =>
+    expect((await lab.recorded()).map(({ name }) => name)).toContain("exchange-ended"),
+  );
+  const before = compared.sent;
+  expect(sentFalsehoods(EventLog.of(await lab.recorded()))).toEqual([]);
+  expect(compared.sent - before).toBeGreaterThan(4);
 });
 
 it("a node with a damaged log keeps its strong keys, and a wiped one has none", async () => {

@@ -2,9 +2,11 @@ import { expect, it } from "vitest";
 import { commandSchemas } from "../../../../shared/contract/contract.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { sweep, sweepOver } from "../../../sweep.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { falsehoods } from "./compare.ts";
 import { playSimulated, truthsIn } from "./simulated.ts";
 import { steps, withoutStep } from "./steps.ts";
+import { ownTrees, sentFalsehoods, treeFalsehoods } from "./trees.ts";
 
 const isExcused = (name: string) => Object.values(withoutStep).some((pattern) => pattern.test(name));
 
@@ -38,6 +40,21 @@ it("a recording without its handovers is found false", async () => {
   const eventLog = EventLog.of(lab.recorded().filter(({ name }) => name !== "handover"));
   const views = falsehoods(eventLog, await truthsIn(lab)).map((text) => text.split(":")[0]);
   expect(views).toEqual(expect.arrayContaining(["Merkle diff", "timeline", "cluster", "inspector"]));
+});
+
+it("a recording with outdated digests is found false", async () => {
+  const lab = new DrivenLab();
+  await lab.call("cluster.new", { nodes: 3, preset: "lab" });
+  await lab.call("data.put", { node: "node-1", key: "cart", value: "milk", w: 3 });
+  await lab.call("merkle.compare", { from: "node-1", to: "node-2" });
+  await lab.pass(200);
+  const outdated = lab.recorded().map((event) => {
+    const report = event.detail?.["merkle"] as object | undefined;
+    const isKept = report === undefined || event.name !== "stored";
+    return isKept ? event : { ...event, detail: { ...event.detail, merkle: { ...report, keys: [] } } };
+  });
+  expect(treeFalsehoods(EventLog.of(outdated), ownTrees(lab)).join()).toContain("have other hashes");
+  expect(sentFalsehoods(EventLog.of(outdated)).join()).toContain("has another hash");
 });
 
 it.each(sweepOver([4, 7, 15, 24]))(

@@ -9,6 +9,7 @@ import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { falsehoods } from "./compare.ts";
 import { type Reading, readMachines, recoveryFalsehoods, wordingFalsehoods } from "./recovery.ts";
 import { clusterFor, drawStep, type Driver, stepNames, takeStep } from "./steps.ts";
+import { ownTrees, sceneFalsehoods, sentFalsehoods, treeFalsehoods } from "./trees.ts";
 import { type NodeTruth, truthOf } from "./truth.ts";
 
 const stepCount = 30;
@@ -65,10 +66,15 @@ export async function playSimulated(
     eventLog.append(lab.recorded().slice(eventLog.size));
     const truths = await truthsIn(lab);
     const now = readMachines(lab, truths);
-    for (const text of [...falsehoods(eventLog, truths), ...recoveryFalsehoods(eventLog, before, now)])
+    const ofTrees = [...treeFalsehoods(eventLog, ownTrees(lab)), ...sceneFalsehoods(eventLog, null)];
+    for (const text of [
+      ...falsehoods(eventLog, truths),
+      ...recoveryFalsehoods(eventLog, before, now),
+      ...ofTrees,
+    ])
       findings.push(`${text}, after step ${step} (${name})`);
     before = now;
   }
-  findings.push(...wordingFalsehoods(eventLog));
+  findings.push(...wordingFalsehoods(eventLog), ...sentFalsehoods(eventLog));
   return { lab, findings };
 }

@@ -16,34 +16,60 @@ describe("the Merkle diff", () => {
     expect(await tree(/Merkle trees/).count()).toBe(0);
     await button("Make these two differ").focus();
     await page.keyboard.press("Enter");
-    await view().getByText("1 of 40 shared keys differs.").waitFor();
-    await tree(/the roots differ; 15 of 16 equal/).waitFor();
-    await boxes(/^differs$/)
-      .first()
+    await view()
+      .getByText(/^1 of [\d,]+ shared keys differs\.$/)
       .waitFor();
+    await tree(/the roots differ; 15 of 16 equal/).waitFor();
+    const rootOfSmall = await boxes(/^[0-9a-f]{4,} ≠ [0-9a-f]{4,}$/)
+      .first()
+      .textContent();
     await view().getByText("1: milk").waitFor();
     await view().getByText("2: bread").waitFor();
     await page.getByText("rule: drop repair messages").first().waitFor();
     await axe.look("a difference", '[data-part="merkle"]');
     await button("Compare and repair").and(page.locator(":focus")).waitFor();
     await page.keyboard.press("Enter");
-    await view().getByText("1 of 40 shared keys was repaired.").waitFor();
-    await view().getByText("before the repair").waitFor();
-    await view().getByText("repairs", { exact: true }).waitFor({ state: "attached" });
+    await view()
+      .getByText(/^1 of [\d,]+ shared keys was repaired\.$/)
+      .waitFor();
+    await view().getByText("2: milk").waitFor();
+    await tree(/the roots are equal/).waitFor();
 
     await real.enlarge("merkle");
+    await view().getByText("List comparisons").click();
     await view()
       .getByRole("button", { name: /1 key repaired/ })
       .click();
+    await view().getByText("repaired: node-2 had bread").waitFor();
     await axe.look("a repair", '[data-part="merkle"]');
     await button("First message").click();
     await view()
       .getByText(/one hash over all their shared keys/)
       .waitFor();
-    await tree(/not compared yet/).waitFor();
+    const root = view().getByRole("button", { name: /^The root: differs/ });
+    const [ours, theirs] = rootOfSmall!.split(" ≠ ");
+    expect(await root.locator("mark").textContent()).toBe(ours);
     await button("Next message").click();
-    await tree(/: the roots differ$/).waitFor();
-    await boxes(/^[0-9a-f]{4,} ≠ [0-9a-f]{4,}$/).waitFor();
+    await root.locator("mark").getByText(theirs!).waitFor();
+    await view().getByRole("list", { name: "At node-2" }).getByText("bread").waitFor();
+    await view()
+      .getByRole("list", { name: "At node-1" })
+      .getByText(/^\{node-\d: \d.*\}$/)
+      .waitFor();
+    await axe.look("a step", '[data-part="merkle"]');
+
+    await root.focus();
+    for (const key of ["ArrowDown", "ArrowDown", "End", "ArrowLeft"]) await page.keyboard.press(key);
+    await view()
+      .getByRole("button", { name: /^Subtree e:/, pressed: true })
+      .and(page.locator(":focus"))
+      .waitFor();
+    await view()
+      .getByRole("button", { name: /^Subtree d:/ })
+      .click();
+    await view()
+      .getByRole("toolbar", { name: / of d…/ })
+      .waitFor();
     await view().getByLabel("Other replica").selectOption("node-3");
     await button("Compare now").click();
     await view().getByText("One hash was enough.").waitFor();
@@ -65,6 +91,9 @@ describe("the Merkle diff", () => {
       .getByText(/[12]: milk/)
       .waitFor();
     await view().getByText("3: eggs").waitFor();
+    await boxes(/^[0-9a-f]{4,} ≠ [0-9a-f]{4,}$/)
+      .nth(1)
+      .waitFor();
     await running.call("partition.heal", {});
     await view()
       .getByText(/Repaired by a|was repaired/)
