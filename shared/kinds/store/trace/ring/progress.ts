@@ -12,7 +12,7 @@ import { type ChangedRing, isAborted, type MemberChange } from "../../ring/chang
 import { ledgerOf, type StoredDots } from "../replicas/ledger.ts";
 import { ringIn } from "../owners.ts";
 import type { RecordedChange } from "./changes.ts";
-import { countedKeys } from "./counted-keys.ts";
+import { sampledKeys } from "./counted-keys.ts";
 
 /** What one node has to do with a key. `isDone` is null when that is not known. */
 interface Task {
@@ -76,7 +76,9 @@ export function progressOf(
     return { node, isDone: held === null ? null : held === "" };
   };
 
-  const { keys, isAll } = countedKeys(ledger);
+  const { keys, isAll } = sampledKeys(ledger.keys, (key) =>
+    before.nodes.some((node) => ledger.heldAt(key, node, until)),
+  );
   const moving: MovingKey[] = [];
   const staying: number[] = [];
   for (const key of keys) {
