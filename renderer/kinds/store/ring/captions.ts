@@ -2,6 +2,7 @@
 import { groupedCount, plural } from "../../../base/format.ts";
 import { shortName } from "../../../base/nodes.ts";
 import { nodesInOrder, nodesLabel, statusLabel } from "../../../../shared/trace/faults/labels.ts";
+import { describeSample } from "../../../../shared/kinds/store/layout/key-sample.ts";
 import { ownersOn } from "../../../../shared/kinds/store/ring/arcs.ts";
 import {
   describeChange,
@@ -212,10 +213,21 @@ function describeDots({ topic, hasSampleDots }: RingSubject): string {
   return topic.progress === undefined ? `${keys} that keep their first owner` : "keys that stay";
 }
 
-/** What the marks mean that have no label. */
+/** The number of keys that the dots stand for. The followed key has its own mark. */
+function dottedKeys({ topic, dots }: RingSubject): number {
+  if (topic.kind === "key") return dots.filter((position) => position !== topic.position).length;
+  const progress = topic.kind === "change" ? topic.progress : undefined;
+  return progress === undefined ? dots.length : progress.moving.length + progress.staying.length;
+}
+
+/** What the marks mean that have no label: at most one note about the arcs, and one about the dots. */
 export function legendOf(subject: RingSubject, { lens, dots }: Scene): string[] {
-  return [
-    lens !== null && "Outer arc: zoom on the black segment",
+  const aboutDots = [
     dots.some(({ move }) => move === null) && `Grey dots: ${describeDots(subject)}`,
-  ].filter((line) => line !== false);
+    dots.length > 0 && describeSample(dots.length, dottedKeys(subject)),
+  ];
+  return [
+    lens === null ? "" : "Outer arc: zoom on the black segment",
+    aboutDots.filter(Boolean).join(". "),
+  ].filter((line) => line !== "");
 }

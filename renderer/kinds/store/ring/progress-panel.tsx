@@ -19,7 +19,10 @@ export function ProgressPanel({
 }) {
   const colours = useRingColours();
   const colour = change.kind === "join" ? colours(change.node).strong : "var(--lc-text-2)";
-  const byStage = Map.groupBy(progress.moving, stageOf);
+  const byStage = Map.groupBy(
+    progress.moving.filter(({ arrival }) => !arrival.wasThere),
+    stageOf,
+  );
   const title = `Progress of the ${change.kind}`;
   return (
     <section className={styles["figures"]} aria-label={title}>

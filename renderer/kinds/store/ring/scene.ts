@@ -12,10 +12,10 @@ import { schematicRing } from "./schematic-ring.ts";
 import type { RingSubject } from "./subject.ts";
 import { type Lens, type Note, pointAt, type Span, type Track } from "./track.ts";
 import {
-  dotsMax,
   dotsOfProgress,
   placeKeys,
   type RingDot,
+  sampleDots,
 } from "../../../../shared/kinds/store/layout/ring.ts";
 
 export interface Scene {
@@ -78,16 +78,12 @@ export function sceneOf(subject: RingSubject, size: Size, isLarge: boolean): Sce
 /** Clockwise. In a what-if, the keys that move are those with a new first owner. */
 function dotsOf({ dots, topic }: RingSubject): RingDot[] {
   if (topic.kind === "change" && topic.progress !== undefined) return dotsOfProgress(topic.progress);
-  const drawn = dots.slice(0, dotsMax).filter((dot) => topic.kind !== "key" || dot !== topic.position);
-  return drawn
-    .sort((a, b) => a - b)
-    .map((position) => {
-      const [old, now] =
-        topic.kind === "change"
-          ? [topic.before, topic.after].map((ring) => ring.ownersAt(position, 1)[0])
-          : [];
-      return { position, move: old === now ? null : { receiver: now!, stage: "moved" } };
-    });
+  const all = dots.map((position): RingDot => {
+    if (topic.kind !== "change") return { position, move: null };
+    const [old, now] = [topic.before, topic.after].map((ring) => ring.ownersAt(position, 1)[0]);
+    return { position, move: old === now ? null : { receiver: now!, stage: "moved" } };
+  });
+  return sampleDots(all).filter(({ position }) => topic.kind !== "key" || position !== topic.position);
 }
 
 function placeDots(dots: readonly RingDot[], radius: number, unit: number, turned: number): Scene["dots"] {

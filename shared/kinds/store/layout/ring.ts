@@ -5,6 +5,7 @@
 import { spreadAround } from "../../../pictures/drawing/spread.ts";
 import { type KeyStage, type Progress, stageOf } from "../trace/ring/progress.ts";
 import { distance, onCircle, type Point } from "../../../pictures/drawing/shapes.ts";
+import { sampleOf } from "./key-sample.ts";
 
 /** In radii of a disc: the least distance between two discs, and that between the ring and a disc outside it. */
 const [discPitch, discLift] = [2.2, 2.1];
@@ -33,19 +34,18 @@ export interface RingDot {
   readonly move: { readonly receiver: string; readonly stage: KeyStage } | null;
 }
 
-export const dotsMax = 240;
+/** The dots that are drawn, clockwise. Each stage has the same share of them as of all keys. */
+export const sampleDots = (dots: readonly RingDot[]): RingDot[] => sampleOf(dots, ({ move }) => move?.stage);
 
-/** The keys of a join or leave, clockwise. Of too many, the same share of the moving and the staying ones is drawn. */
+/** The keys of a join or leave. A key that its new owner still had does not move, as in the count of arrivals. */
 export function dotsOfProgress({ moving, staying }: Progress): RingDot[] {
-  const share = Math.min(1, dotsMax / (moving.length + staying.length));
-  const some = <Item>(items: readonly Item[]) => items.slice(0, Math.ceil(items.length * share));
-  return [
-    ...some(moving).map((key) => ({
+  return sampleDots([
+    ...moving.map((key) => ({
       position: key.position,
-      move: { receiver: key.arrival.node, stage: stageOf(key) },
+      move: key.arrival.wasThere ? null : { receiver: key.arrival.node, stage: stageOf(key) },
     })),
-    ...some(staying).map((position) => ({ position, move: null })),
-  ].sort((a, b) => a.position - b.position);
+    ...staying.map((position) => ({ position, move: null })),
+  ]);
 }
 
 /**

@@ -5,9 +5,10 @@ import { withCommas } from "../../../../text/phrases.ts";
 import { naturalOrder } from "../../../../trace/event-log.ts";
 import { coarse, turnOf } from "../../ring/arcs.ts";
 import { bandsOfChange, type ChangedRing } from "../../ring/change.ts";
-import { type KeyStage, type Progress, stageOf } from "../../trace/ring/progress.ts";
+import { type KeyStage, type Progress } from "../../trace/ring/progress.ts";
 import { progressBars, progressLines, roleIn, stageLabels } from "../../trace/ring/words.ts";
-import { dotsOfProgress } from "../../layout/ring.ts";
+import { describeSample } from "../../layout/key-sample.ts";
+import { dotsOfProgress, type RingDot } from "../../layout/ring.ts";
 import { barPitch, drawBar } from "../ring/draw-bars.ts";
 import { type Dot, drawDisc, drawDot, RingPainter } from "../ring/draw-ring.ts";
 
@@ -44,7 +45,8 @@ export function drawChange(
     bands.length > cellsMax ? coarse(bands, cellsMax, (band) => `${band.isHighlighted} ${band.node}`) : bands,
     toneOf,
   );
-  const keys = dotsOfProgress(progress).map(({ position, move }) => ({
+  const drawn = dotsOfProgress(progress);
+  const keys = drawn.map(({ position, move }) => ({
     turn: turnOf(position),
     dot: move === null ? stayingDot : dots[move.stage](toneOf(move.receiver)),
   }));
@@ -52,23 +54,26 @@ export function drawChange(
   const note = { text: roleIn(changed.change), font: fonts.strong, fill: tone };
   painter.drawTokens((each) => (each === node ? { fill: tone, note } : { fill: toneOf(each) }));
   painter.writeInside(progressLines(progress), tone);
+  const sample = describeSample(drawn.length, progress.moving.length + progress.staying.length);
+  if (sample !== null)
+    builder.write({ text: sample, font: fonts.small, fill: "text-2" }, [0, changeHeight - 14]);
 
   const side = { left: 2 * centre[0], right: builder.width, top: 40, bottom: changeHeight };
   for (const bar of progressBars(progress)) {
     drawBar(builder, { ...bar, fill: tone }, side);
     side.top += barPitch;
   }
-  side.top = drawLegend(builder, progress, tone, side);
+  side.top = drawLegend(builder, drawn, tone, side);
   drawParties(builder, progress, toneOf, side);
 }
 
 /** Returns where it ends. */
-function drawLegend(builder: ShapeBuilder, { moving, staying }: Progress, tone: string, box: Box): number {
-  const entries = [...new Set(moving.map(stageOf))].map((stage) => ({
+function drawLegend(builder: ShapeBuilder, drawn: readonly RingDot[], tone: string, box: Box): number {
+  const entries = [...new Set(drawn.flatMap(({ move }) => move?.stage ?? []))].sort().map((stage) => ({
     dot: dots[stage](tone),
     text: stageLabels[stage],
   }));
-  if (staying.length > 0) entries.push({ dot: stayingDot, text: "a key that stays" });
+  if (drawn.some(({ move }) => move === null)) entries.push({ dot: stayingDot, text: "a key that stays" });
   let [x, y] = [box.left, box.top];
   for (const { dot, text } of entries) {
     const label = { text, font: fonts.plain, fill: "text-2" };

@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { distance, type Point } from "../../../../../renderer/cluster/geometry.ts";
 import { ownersOn, walk } from "../../../../../shared/kinds/store/ring/arcs.ts";
-import { keysToCount } from "../../../../../renderer/kinds/store/ring/preview.ts";
+import { keysToCount, positionsOf } from "../../../../../renderer/kinds/store/ring/preview.ts";
 import { sceneOf } from "../../../../../renderer/kinds/store/ring/scene.ts";
 import { type RingSubject, changeTopic } from "../../../../../renderer/kinds/store/ring/subject.ts";
 import {
@@ -187,6 +187,28 @@ describe("the picture of the ring", () => {
     ]);
     expect(notes.map(({ text }) => text)).toEqual(["new", "was C’s"]);
     expect(headlineOf(subject)[0]).toBe("E joins, and takes keys from C only.");
+  });
+});
+
+describe("the dots of many keys", () => {
+  const positions = positionsOf(Array.from({ length: 2_000 }, (_, index) => asKey(`item-${index}`)));
+
+  it("have the share of the keys that would move, within one dot", () => {
+    const property = fc.property(anyRing, fc.integer({ min: 241, max: 2_000 }), (ring, count) => {
+      const keys = positions.slice(0, count);
+      const { dots } = sceneOf(changing(ring, "leave", "node-2", 1, keys), large, true);
+      const moving = keys.filter((position) => ring.ownersAt(position, 1)[0] === "node-2").length;
+      const drawn = dots.filter(({ move }) => move !== null).length;
+      expect(Math.abs(drawn - (moving / count) * 240)).toBeLessThan(1);
+    });
+    fc.assert(property, { numRuns: 30 });
+  });
+
+  it("do not depend on the order of the writes, and are called a sample", () => {
+    const subject = subjectOf(numbered(5, 150), { kind: "nodes" }, positions);
+    const scene = sceneOf(subject, large, true);
+    expect(sceneOf({ ...subject, dots: positions.toReversed() }, large, true).dots).toEqual(scene.dots);
+    expect(legendOf(subject, scene)).toContain("Grey dots: keys. A sample of 240 keys is drawn");
   });
 });
 

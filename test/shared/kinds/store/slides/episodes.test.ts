@@ -39,6 +39,14 @@ describe("the page and the slide", () => {
     }
   });
 
+  it("of a join of many keys say that the dots are a sample", () => {
+    const watched = Watched.of(["A", "B", "C"]);
+    watched.fill(260);
+    watched.lab.act({ name: "add", value: asNodeId("D") });
+    for (const text of exported(watched.eventLog, "D added").texts)
+      expect(text).toMatch(/A sample of 2\d\d keys is drawn/);
+  });
+
   it("of each of two removals in a row are about their own node", () => {
     const watched = Watched.of(["A", "B", "C", "D", "E", "F"]);
     watched.fill(20);
