@@ -54,26 +54,31 @@ export function drawChange(
   const note = { text: roleIn(changed.change), font: fonts.strong, fill: tone };
   painter.drawTokens((each) => (each === node ? { fill: tone, note } : { fill: toneOf(each) }));
   painter.writeInside(progressLines(progress), tone);
-  const sample = describeSample(drawn.length, progress.moving.length + progress.staying.length);
-  if (sample !== null)
-    builder.write({ text: sample, font: fonts.small, fill: "text-2" }, [0, changeHeight - 14]);
 
   const side = { left: 2 * centre[0], right: builder.width, top: 40, bottom: changeHeight };
   for (const bar of progressBars(progress)) {
     drawBar(builder, { ...bar, fill: tone }, side);
     side.top += barPitch;
   }
-  side.top = drawLegend(builder, drawn, tone, side);
+  const sample = describeSample(drawn.length, progress.moving.length + progress.staying.length);
+  side.top = drawLegend(builder, drawn, sample, tone, side);
   drawParties(builder, progress, toneOf, side);
 }
 
 /** Returns where it ends. */
-function drawLegend(builder: ShapeBuilder, drawn: readonly RingDot[], tone: string, box: Box): number {
+function drawLegend(
+  builder: ShapeBuilder,
+  drawn: readonly RingDot[],
+  sample: string | null,
+  tone: string,
+  box: Box,
+): number {
   const entries = [...new Set(drawn.flatMap(({ move }) => move?.stage ?? []))].sort().map((stage) => ({
     dot: dots[stage](tone),
     text: stageLabels[stage],
   }));
   if (drawn.some(({ move }) => move === null)) entries.push({ dot: stayingDot, text: "a key that stays" });
+  if (sample !== null) entries.push({ dot: [], text: sample });
   let [x, y] = [box.left, box.top];
   for (const { dot, text } of entries) {
     const label = { text, font: fonts.plain, fill: "text-2" };
