@@ -47,7 +47,8 @@ export function middleOf({ ring, topic, active, shares }: RingSubject, isCountab
       return active === null
         ? [
             loud(plural(ring.nodes.length, "node")),
-            plain(`${plural(ring.virtualNodes, "virtual node")} each`),
+            plain(`${ring.virtualNodes} virtual`),
+            plain(`${ring.virtualNodes === 1 ? "node" : "nodes"} each`),
           ]
         : [
             plain(active),
@@ -220,14 +221,17 @@ function dottedKeys({ topic, dots }: RingSubject): number {
   return progress === undefined ? dots.length : progress.moving.length + progress.staying.length;
 }
 
+function describeScale({ lens, ring, isSchematic }: Scene): string {
+  if (lens !== null) return "Outer arc: zoom on the black segment, not to scale";
+  return isSchematic && ring.walk !== null ? "Walk not to scale" : "";
+}
+
 /** What the marks mean that have no label: at most one note about the arcs, and one about the dots. */
-export function legendOf(subject: RingSubject, { lens, dots }: Scene): string[] {
+export function legendOf(subject: RingSubject, scene: Scene): string[] {
+  const { dots } = scene;
   const aboutDots = [
     dots.some(({ move }) => move === null) && `Grey dots: ${describeDots(subject)}`,
-    dots.length > 0 && describeSample(dots.length, dottedKeys(subject)),
+    scene.isLarge && describeSample(dots.length, dottedKeys(subject)),
   ];
-  return [
-    lens === null ? "" : "Outer arc: zoom on the black segment",
-    aboutDots.filter(Boolean).join(". "),
-  ].filter((line) => line !== "");
+  return [describeScale(scene), aboutDots.filter(Boolean).join(". ")].filter((line) => line !== "");
 }

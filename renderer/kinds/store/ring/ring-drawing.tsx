@@ -7,7 +7,7 @@ import { useLab } from "../../../base/store.ts";
 import { cx } from "../../../base/ui/cx.ts";
 import type { Size } from "../../../base/ui/use-size.ts";
 import { textWidth } from "../../../cluster/labels.ts";
-import { arcPath, keyDisc, type Lens, type NodeDisc, pointAt, type Track } from "./track.ts";
+import { arcPath, keyDisc, type Lens, namedRadiusMin, type NodeDisc, pointAt, type Track } from "./track.ts";
 import { noteUnits, type Scene } from "./scene.ts";
 import type { RingSubject } from "./subject.ts";
 import { type Line, middleOf } from "./captions.ts";
@@ -123,7 +123,7 @@ function Along({
   readonly colours: Colours;
   readonly unit: number;
 }) {
-  const { radius, thickness, walk } = track;
+  const { radius, thickness, walk, vivid = [] } = track;
   const key = walk === null ? null : keyDisc(track, walk.from, unit);
   const shapes = Map.groupBy(track.bands, ({ node, isHighlighted }) => `${isHighlighted} ${node}`);
   return (
@@ -137,8 +137,12 @@ function Along({
             data-loud={isHighlighted ? node : undefined}
             d={bands.map((band) => arcPath(band, radius)).join("")}
             strokeWidth={isHighlighted ? thickness * 1.5 : thickness}
-            style={{ stroke: isHighlighted ? colours(node).strong : colours(node).soft }}
-          />
+            style={{
+              stroke: isHighlighted || vivid.includes(node) ? colours(node).strong : colours(node).soft,
+            }}
+          >
+            <title>{node}</title>
+          </path>
         );
       })}
       {track.discs.map((disc, index) => (
@@ -179,8 +183,6 @@ function Pin({
     <path className={styles["pin"]} d={`M${points.join("L")}`} style={{ stroke: colours(node).strong }} />
   );
 }
-
-const namedRadiusMin = 6;
 
 function RingPosition({ disc, colours }: { readonly disc: NodeDisc; readonly colours: Colours }) {
   const { x, y, radius, node, look, isDown = false } = disc;

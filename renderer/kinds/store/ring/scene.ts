@@ -1,6 +1,6 @@
 /**
  * Lays out the picture of the ring around the origin. Where the discs of all virtual nodes do not fit, the large
- * ring is magnified and the small one is a schematic. The small ring of a key is always a schematic.
+ * ring is magnified and the small one has one disc for each node. The small ring of a key is always a schematic.
  */
 import type { Size } from "../../../base/ui/use-size.ts";
 import type { Point } from "../../../cluster/geometry.ts";
@@ -8,6 +8,7 @@ import { type Box, type Disc, textWidth, placeAll } from "../../../cluster/label
 import { turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
 import { magnifiedRing } from "./magnified-ring.ts";
 import { namedRing } from "./named-ring.ts";
+import { ownerRing } from "./owner-ring.ts";
 import { schematicRing } from "./schematic-ring.ts";
 import type { RingSubject } from "./subject.ts";
 import { type Lens, type Note, pointAt, type Span, type Track } from "./track.ts";
@@ -24,6 +25,7 @@ export interface Scene {
   readonly unit: number;
   readonly ring: Track;
   readonly lens: Lens | null;
+  readonly isLarge: boolean;
   readonly isSchematic: boolean;
   readonly dots: readonly (Disc & Pick<RingDot, "move">)[];
   /** Whether the arc of each dot can be seen, and the view has room to say which keys they are. */
@@ -47,9 +49,10 @@ export function sceneOf(subject: RingSubject, size: Size, isLarge: boolean): Sce
   // A fifth of the ring stays free of discs, or no arc would be seen.
   const room = (Math.PI * radius * 0.8) / (subject.ring.points.length + 1);
   const isNamed = room >= Math.min(unit, em) * 0.8 && (isLarge || subject.topic.kind !== "key");
+  const smallRing = "key" in subject.topic ? schematicRing : ownerRing;
   const parts = isNamed
     ? namedRing(subject, size, unit, radius, Math.min(unit * 1.05, room * 0.85))
-    : (isLarge ? magnifiedRing : schematicRing)(subject, size, unit);
+    : (isLarge ? magnifiedRing : smallRing)(subject, size, unit);
   const { centre, ring, lens, turned, isSchematic = false } = parts;
 
   const areDiscsOnRing = isNamed && ring.radius === radius;
@@ -62,16 +65,19 @@ export function sceneOf(subject: RingSubject, size: Size, isLarge: boolean): Sce
   const hasDots = isLarge || areDiscsOnRing;
   const dots = hasDots ? placeDots(dotsOf(subject), inner, unit, turned) : [];
   const bounds = { x: width / 2 - centre.x, y: height / 2 - centre.y, width: width - 4, height };
+  const words = isNamed || isLarge ? dots : middleWords(ring, unit);
+  const corner = isSchematic ? cornerWords(centre, size) : [];
   return {
     centre,
     unit,
     ring,
     lens,
+    isLarge,
     isSchematic,
     dots,
     isCountable: lens === null && isLarge,
     crowns,
-    notes: placeNotes(ring, lens, isSchematic ? middleWords(ring, unit) : dots, bounds, unit),
+    notes: placeNotes(ring, lens, [...words, ...corner], bounds, unit),
   };
 }
 
@@ -131,3 +137,7 @@ function placeNotes(
 /** The room of the words in the middle, as discs. */
 const middleWords = ({ radius }: Track, unit: number): Disc[] =>
   [-0.6, -0.3, 0, 0.3, 0.6].map((share) => ({ x: share * radius, y: 0, radius: unit * 2.1 }));
+
+/** The room of the note about the scale, in the lower left corner. */
+const cornerWords = (centre: Point, { height, em }: Size): Disc[] =>
+  [1.5, 3.5].map((ems) => ({ x: ems * em - centre.x, y: height - em - centre.y, radius: em * 1.2 }));

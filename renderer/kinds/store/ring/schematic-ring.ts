@@ -1,18 +1,15 @@
 /**
- * The small ring: a plain circle with the key's walk spread out on it. The order is true, but the distances are not.
- * Without a key, it shows only the arcs that move, or those of the selected node. These are to scale.
+ * The small ring of a key: a plain circle with the key's walk spread out on it. The order is true, but the distances are
+ * not. A strong key has no walk.
  */
 import { shortName } from "../../../base/nodes.ts";
 import type { Size } from "../../../base/ui/use-size.ts";
-import { turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
 import type { KeyTopic, RingSubject } from "./subject.ts";
 import {
-  changeNotes,
   coarseBands,
   discRadii,
   drawnSteps,
   type NodeDisc,
-  placeLook,
   pointAt,
   stepLook,
   type Track,
@@ -28,20 +25,15 @@ const walkMin = 0.4;
 const walkMax = 0.93;
 
 export function schematicRing(subject: RingSubject, { width, height }: Size, unit: number): Tracks {
-  const { topic, ring } = subject;
+  const { topic } = subject;
   const radius = Math.max(unit * 2, Math.min(height / 2 - unit * 1.3, width / 2 - unit * 5));
   const plain: Track = { radius, thickness: unit * 0.7, bands: [], discs: [], walk: null, notes: [] };
-  const frame = { centre: { x: width / 2, y: height / 2 }, lens: null, isSchematic: true };
-  if (topic.kind === "key")
-    return { ...frame, ring: { ...plain, ...walkOn(subject, topic, radius, unit) }, turned: 0 };
-  const own = topic.kind === "change" && ring.points.find(({ node }) => node === topic.change.node);
-  const turned = own ? keyTurn - turnOf(own.position) : 0;
-  const bands = coarseBands(subject, radius, unit, turned).filter(({ isHighlighted }) => isHighlighted);
-  if (!own) return { ...frame, ring: { ...plain, bands }, turned };
-  const { node } = own;
-  const discs = [{ ...pointAt(radius, keyTurn), radius: unit, node, look: placeLook(node, subject) }];
-  const notes = changeNotes(topic, { radius, discs }, [], unit);
-  return { ...frame, ring: { ...plain, bands, discs, notes }, turned };
+  const drawn =
+    topic.kind === "key"
+      ? walkOn(subject, topic, radius, unit)
+      : { bands: coarseBands(subject, radius, unit, 0).filter(({ isHighlighted }) => isHighlighted) };
+  const centre = { x: width / 2, y: height / 2 };
+  return { centre, ring: { ...plain, ...drawn }, lens: null, turned: 0, isSchematic: true };
 }
 
 function walkOn(

@@ -30,6 +30,9 @@ export interface NodeDisc extends Disc {
   readonly skipped?: WalkStep["skipped"];
 }
 
+/** A smaller disc has no room for a name. */
+export const namedRadiusMin = 6;
+
 export interface Note {
   readonly text: string;
   /** For when the text has no room. */
@@ -47,6 +50,8 @@ export interface Track {
   readonly radius: number;
   readonly thickness: number;
   readonly bands: readonly Band[];
+  /** The nodes whose arcs have their strong colour without being highlighted. Thin pale arcs blend into grey. */
+  readonly vivid?: readonly string[];
   readonly discs: readonly NodeDisc[];
   /** From the key to its last owner, and from there to the last stand-in. */
   readonly walk: (Span & { readonly beyond: number }) | null;

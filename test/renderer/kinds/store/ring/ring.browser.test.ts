@@ -12,9 +12,11 @@ describe("ring and cluster", () => {
   it("follow a key into a partition, and a selected node", async () => {
     const { page, running, panel } = real;
     await panel("ring").getByText("Write a key to see its replicas here").waitFor();
+    await drawn("ring", "3").waitFor();
     await running.call("data.put", { node: "node-1", key: "cart", value: "bread", w: 3 });
     await drawn("ring", "replicas: 2, 1, 3").waitFor();
     await panel("ring").getByText("The next 3 distinct nodes clockwise", { exact: true }).waitFor();
+    await panel("ring").getByText("Walk not to scale").waitFor();
     await expect.poll(() => drawn("cluster", "bread").count()).toBe(3);
 
     await running.call("partition.make", { kind: "isolate", node: "node-3" });

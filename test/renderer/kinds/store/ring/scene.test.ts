@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { distance, type Point } from "../../../../../renderer/cluster/geometry.ts";
-import { ownersOn, walk } from "../../../../../shared/kinds/store/ring/arcs.ts";
+import { ownersOn, turnOf as turnAt, walk } from "../../../../../shared/kinds/store/ring/arcs.ts";
 import { keysToCount, positionsOf } from "../../../../../renderer/kinds/store/ring/preview.ts";
 import { sceneOf } from "../../../../../renderer/kinds/store/ring/scene.ts";
 import { type RingSubject, changeTopic } from "../../../../../renderer/kinds/store/ring/subject.ts";
@@ -137,15 +137,27 @@ describe("the picture of the ring", () => {
     expect(sceneOf(walking(numbered(5, 150), "cart", 3), large, true).lens).not.toBeNull();
   });
 
+  it("says that the walk is not to scale, unless it ends at the last replica's true position", () => {
+    const property = fc.property(anyRing, fc.boolean(), (ring, isLarge) => {
+      const subject = walking(ring, "cart", 2);
+      const scene = sceneOf(subject, isLarge ? large : small, isLarge);
+      const { to } = (scene.lens ?? scene.ring).walk!;
+      const last = walk(ring.points, ring.position(asKey("cart")), 2).at(-1)!;
+      const isToScale = Math.abs((to % 1) - turnAt(last.position)) < 1e-9;
+      expect(legendOf(subject, scene).join().includes("not to scale")).toBe(!isToScale);
+    });
+    fc.assert(property);
+  });
+
   it("explains the block and the dots, where it has them", () => {
     const subject = { ...walking(numbered(5, 150), "cart", 3), dots: [1, 2] };
     const scene = sceneOf(subject, large, true);
     expect(legendOf(subject, scene)).toEqual([
-      "Outer arc: zoom on the black segment",
+      "Outer arc: zoom on the black segment, not to scale",
       "Grey dots: other keys",
     ]);
     expect(legendOf({ ...subject, hasSampleDots: true }, scene)).toContain("Grey dots: sample keys");
-    expect(legendOf(subject, { ...scene, lens: null, dots: [] })).toEqual([]);
+    expect(legendOf({ ...subject, dots: [] }, { ...scene, lens: null, dots: [] })).toEqual([]);
   });
 
   it("tells a dead owner and its stand-in apart", () => {
@@ -249,9 +261,50 @@ describe("the small ring", () => {
     fc.assert(property);
   });
 
-  it("is plain without a key, and says what will appear", () => {
+  it("gives each node its share of the circle without a key, and a named disc at a virtual node", () => {
+    const size = fc.constantFrom(small, { width: 300, height: 170, em: 13 }, { ...small, em: 18 });
+    const property = fc.property(anyRing, size, fc.boolean(), (ring, room, isJoin) => {
+      const subject = isJoin ? changing(ring, "join", "node-2") : subjectOf(ring, { kind: "nodes" });
+      const scene = sceneOf(subject, room, false);
+      const { bands, discs } = scene.ring;
+      if (isJoin) expect(scene.notes.map(({ text }) => text)).toContain("new");
+      const lengthOf = (some: typeof bands) => some.reduce((sum, { from, to }) => sum + to - from, 0);
+      expect(lengthOf(bands)).toBeCloseTo(1);
+      for (const node of ring.nodes)
+        expect(
+          Math.abs(lengthOf(bands.filter((band) => band.node === node)) - ring.share(node)),
+        ).toBeLessThan(0.04);
+      expect(new Set(discs.map(({ node }) => node))).toEqual(new Set(ring.nodes));
+      for (const [index, disc] of discs.entries()) {
+        expect(disc.radius).toBeGreaterThanOrEqual(6);
+        expect(Math.abs(disc.x) + disc.radius).toBeLessThanOrEqual(room.width / 2);
+        expect(Math.abs(disc.y) + disc.radius).toBeLessThanOrEqual(room.height / 2);
+        for (const other of discs.slice(index + 1))
+          expect(distance(disc, other)).toBeGreaterThanOrEqual(disc.radius + other.radius);
+        if (!isJoin && disc.pinnedAt !== undefined)
+          expect(ring.points.find(({ position }) => turnAt(position) === disc.pinnedAt)?.node).toBe(
+            disc.node,
+          );
+      }
+    });
+    fc.assert(property);
+  });
+
+  it("marks a dead node, and names only it and the selected node where the others have no room", () => {
+    const looksOf = (count: number) => {
+      const subject = subjectOf(numbered(count, 150), { kind: "nodes" });
+      const marked = { ...subject, active: "node-1", down: new Map([["node-2", "killed"]]) };
+      const { discs } = sceneOf(marked, small, false).ring;
+      return discs.map(({ node, look, isDown }) => `${node} ${isDown ? "down" : look}`).sort();
+    };
+    const idle = { ...subjectOf(numbered(3, 150), { kind: "nodes" }), down: new Map([["node-2", "killed"]]) };
+    expect(sceneOf(idle, small, false).ring.vivid).toEqual(["node-1", "node-3"]);
+    expect(looksOf(3)).toEqual(["node-1 full", "node-2 down", "node-3 quiet"]);
+    expect(looksOf(64)).toEqual(["node-1 full", "node-2 down"]);
+  });
+
+  it("says without a key what will appear", () => {
     const subject = subjectOf(numbered(5, 150), { kind: "nodes" });
-    expect(sceneOf(subject, small, false)).toMatchObject({ ring: { bands: [], discs: [] }, lens: null });
     expect(captionOf(subject)).toBe("Write a key to see its replicas here");
     expect(captionOf(walking(subject.ring, "cart", 3))).toBe("The next 3 distinct nodes clockwise");
   });
