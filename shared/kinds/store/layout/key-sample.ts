@@ -8,7 +8,7 @@
  * Source: Cohen and Kaplan 2007, "Summarizing data using bottom-k sketches".
  */
 
-export const dotsMax = 240;
+const dotsMax = 240;
 
 interface Positioned {
   readonly position: number;
