@@ -22,6 +22,7 @@ import { beginningOf, stepsOf } from "../../trace/demonstration/steps.ts";
 import { EventLog, lowerBound, type Moment, timeOrder } from "../../trace/event-log.ts";
 import type { Outline } from "../../trace/outline/types.ts";
 import { justBefore } from "../../trace/search/subject.ts";
+import { withAnnouncements } from "./announced.ts";
 import { endsHeld } from "./deliveries.ts";
 import { withEarlyHolds } from "./early-hold.ts";
 import type { Parts } from "./forms.ts";
@@ -148,7 +149,7 @@ function repetitionOf(all: readonly RecordedEvent[], begins: readonly Moment[], 
         "cluster",
       ).clockStore,
     ),
-    acts,
+    acts: withAnnouncements(acts, events),
     recorded: EventLog.of(events.toSorted((a, b) => a.id - b.id)),
     endsAt: begins[step]?.at ?? events.at(-1)!.at,
     tellsWaiting: !endsInFlight && all.some((event) => isLab(event, "waiting")),

@@ -6,6 +6,9 @@ import { hasMarkedLoad, looksLikeOldLoad } from "../../trace/clients/old-load.ts
 import { detailOf } from "../../events/typed.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 
+/** More requests would not fit into a scenario file. */
+const fittingMax = 2_000;
+
 export class HandEvents {
   /** In the order in which they were recorded. */
   readonly kept: RecordedEvent[] = [];
@@ -17,13 +20,18 @@ export class HandEvents {
   #hadLoad = false;
   #isByHand = false;
   #requests = 0;
+  #announced = 0;
+  readonly #requestsMax: number;
   readonly keepsLoad: boolean;
-  /** More requests would not fit into a scenario file. */
-  readonly requestsMax: number;
 
-  constructor(keepsLoad = false, requestsMax: number = keepsLoad ? 2_000 : 500) {
+  constructor(keepsLoad = false, requestsMax: number = keepsLoad ? fittingMax : 500) {
     this.keepsLoad = keepsLoad;
-    this.requestsMax = requestsMax;
+    this.#requestsMax = requestsMax;
+  }
+
+  /** The writes that the lab has announced as its own do not count, as long as the file has room for them. */
+  get requestsMax(): number {
+    return Math.max(this.#requestsMax, Math.min(this.#requestsMax + this.#announced, fittingMax));
   }
 
   /** The lab's event that describes the cluster; null for an imported log. */
@@ -56,6 +64,7 @@ export class HandEvents {
     const { node, type, op, name, key, request } = event;
     if (node === labLane) {
       if (name === "cluster") this.#cluster ??= event;
+      this.#announced += detailOf(event, "demonstration").keys?.length ?? 0;
       this.#isByHand = detailOf(event, "hand-mode").on ?? this.#isByHand;
       this.#hadLoad ||= detailOf(event, "load").running === true;
       if (name === "client-request") return this.keepsLoad && this.#isWithinLimit(event);

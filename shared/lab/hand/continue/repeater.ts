@@ -28,6 +28,8 @@ const [catchUpMsMin, catchUpMsMax] = [3_000, 20_000];
 /** Nodes finish some work on a short timer, such as saving what they have applied. */
 const restMsMax = 75;
 const differencesMax = 3;
+/** So many of the lab's own writes are repeated at once. */
+const bulkMax = 16;
 
 /** These end only when messages have been delivered. */
 const needingMessages: ReadonlySet<string> = new Set(["stop", "remove", "transfer", "voters"]);
@@ -76,7 +78,15 @@ export class Repeater {
     let before: Act | undefined;
     // They come at random times. Those of the first run are among the acts.
     await this.#cluster.tempo.skipRepairs(true);
+    const bulk: Promise<unknown>[] = [];
     for (const act of this.#repetition.acts) {
+      const isInBulk = act.isInBulk === true && !this.#hand.isOn;
+      if (bulk.length >= (isInBulk ? bulkMax : 1))
+        await Promise.race([Promise.all(bulk.splice(0)), this.#ended]);
+      if (isInBulk && !this.#isEnded) {
+        bulk.push(Promise.allSettled([this.#send(act.request!)]));
+        continue;
+      }
       if (!this.#hand.isOn)
         await this.#catchUp(act, act.after - (before?.after ?? this.#repetition.recorded.first));
       if (this.#isEnded) return;
@@ -85,6 +95,7 @@ export class Repeater {
       before = act;
       onStep(act.step);
       await wallClocks.stopFor(act);
+      if (act.announcement !== undefined) this.#cluster.recorder.lab("demonstration", act.announcement);
       try {
         await this.#perform(act);
       } catch (error) {

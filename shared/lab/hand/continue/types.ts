@@ -2,6 +2,7 @@
 import type { ExperimentSource } from "../../../contract/experiment.ts";
 import type { Pace } from "../../../contract/state.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
+import type { LabEventDetails } from "../../../events/names.ts";
 import type { TimeMs } from "../../../ids.ts";
 import type { Action } from "../../../scenario/schema.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
@@ -49,6 +50,10 @@ export interface Act {
   readonly request?: RepeatedCall;
   /** For the choice of a message: in the recording it went by itself. One that does not wait is left alone. */
   readonly isRestored?: true;
+  /** For the first of the lab's own writes: the event that tells them from the user's. */
+  readonly announcement?: LabEventDetails["demonstration"];
+  /** For one of the lab's own writes that depends on no other. */
+  readonly isInBulk?: true;
   /** It was still under way when the next act began. */
   readonly isOvertaken: boolean;
 }
