@@ -92,13 +92,15 @@ const isInside = (inner: Box, outer: Box) =>
   inner.top >= outer.top &&
   inner.bottom <= outer.bottom;
 
+/** Nobody reads the hashes of a Merkle tree one by one, so they do not count as labels. */
+const isHash = (text: string): boolean => /^[0-9a-f]{4}$/.test(text);
 const letters = (text: string) => text.replaceAll(/\s/g, "");
 
 /** `wanted`: the texts that must be on the slide in full. */
 export function faultsOf(slide: LaidOut, wanted: readonly string[]): string[] {
   const { kind, labels, missing, buttons } = slide;
   const written = letters(labels.map(({ text }) => text).join(""));
-  const inPicture = labels.filter(({ box }) => box.top > slide.top).length;
+  const inPicture = labels.filter(({ box, text }) => box.top > slide.top && !isHash(text)).length;
   const isCut = (box: Box) =>
     !isInside(box, slide.box) || buttons.some((button) => overlaps(box, button) && !isInside(box, button));
   return [

@@ -6,6 +6,8 @@ export interface TreeLevel {
   /** For each tree node, the index of its parent in the level above. Ascending. Without one, it hangs in the middle. */
   readonly parents: readonly number[];
   readonly pitchMax: number;
+  /** For each tree node, the width that it must have. Those without one share the rest of the row. */
+  readonly widths?: readonly (number | undefined)[];
 }
 
 interface TreeRow {
@@ -13,9 +15,11 @@ interface TreeRow {
   readonly xs: readonly number[];
   /** Where each fan hangs. Empty for the root. */
   readonly parents: readonly Point[];
-  /** The distance between two siblings. */
+  /** The distance between two siblings that have no width of their own. */
   readonly pitch: number;
 }
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 
 /** `step`: the distance between two rows. `fanGap`: the room between two fans, in pitches. */
 export function layOutTree(
@@ -25,16 +29,20 @@ export function layOutTree(
   fanGap = 0,
 ): TreeRow[] {
   const rows: TreeRow[] = [];
-  for (const { parents, pitchMax } of levels) {
-    const fans = [...Map.groupBy(parents, (parent) => parent)];
-    const pitch = Math.min(pitchMax, (right - left) / (parents.length + fans.length * fanGap));
+  for (const { parents, pitchMax, widths = [] } of levels) {
+    const fans = [...Map.groupBy(parents.keys(), (index) => parents[index]!)];
+    const fixed = widths.filter((width) => width !== undefined);
+    const shares = parents.length - fixed.length + fans.length * fanGap;
+    const pitch = Math.min(pitchMax, (right - left - sum(fixed)) / (shares || 1));
     const above = rows.at(-1);
     const wanted = fans.map(([parent]) => above?.xs[parent] ?? (left + right) / 2);
-    const widths = fans.map(([, { length }]) => (length + fanGap) * pitch);
-    const middles = spread(wanted, widths, left, right);
-    const xs = fans.flatMap(([, children], fan) =>
-      children.map((_, at) => middles[fan]! + (at - (children.length - 1) / 2) * pitch),
-    );
+    const inFans = fans.map(([, children]) => children.map((index) => widths[index] ?? pitch));
+    const fanWidths = inFans.map((each) => sum(each) + fanGap * pitch);
+    const middles = spread(wanted, fanWidths, left, right);
+    const xs = inFans.flatMap((each, fan) => {
+      let edge = middles[fan]! - sum(each) / 2;
+      return each.map((width) => (edge += width) - width / 2);
+    });
     rows.push({
       y: top + rows.length * step,
       xs,

@@ -2,6 +2,7 @@
 import { sideFigure } from "../../../pictures/slides/side-figure.ts";
 import { plural, withCommas } from "../../../text/phrases.ts";
 import type { MerkleOptions } from "../scenario/schema/figures.ts";
+import { fanout } from "../merkle/tree.ts";
 import type { Box, Point } from "../../../pictures/drawing/shapes.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Figure } from "../../../pictures/slides/types.ts";
@@ -9,7 +10,16 @@ import { fonts, type ShapeBuilder } from "../../../pictures/drawing/shape-builde
 import type { TextRun } from "../../../pictures/drawing/text.ts";
 import { type Comparison, comparisonOf, type TreeNode } from "./merkle/comparison.ts";
 import { cardHeight, cardWidth, drawCard } from "./merkle/draw-card.ts";
-import { drawClosed, drawLevels, drawRoot, placesOf } from "./merkle/draw-tree.ts";
+import { drawOwners, hashBox } from "./merkle/draw-hashes.ts";
+import {
+  drawClosed,
+  drawLevels,
+  drawRoot,
+  jointOf,
+  rootWidth,
+  type Row,
+  rowsOf,
+} from "./merkle/draw-tree.ts";
 
 const nothing = "No two nodes compare their trees in this run.";
 
@@ -27,22 +37,33 @@ export function merkleOf({ nth = 1 }: MerkleOptions, shot: Shot): Figure {
   };
 }
 
+const labelWidth = 224;
+
+/** Whether the hashes of a fan fit only without the column of labels. */
+function needsWholeWidth({ width, margin }: ShapeBuilder, { levels }: Comparison): boolean {
+  const spare = width - 2 * margin - (fanout + 0.25) * hashBox.pitch;
+  return spare >= 0 && spare < labelWidth && levels.flat().every(({ hashes }) => hashes !== undefined);
+}
+
 export function drawComparison(builder: ShapeBuilder, comparison: Comparison): void {
   const { levels, depth, differences } = comparison;
   const { width, height, margin, isNarrow } = builder;
-  const left = margin + (isNarrow ? 122 : 224);
+  const left = margin + (isNarrow ? 122 : needsWholeWidth(builder, comparison) ? 0 : labelWidth);
   const bottom = Math.min(height - cardHeight - 62, 44 + 150 * Math.max(3, depth - 1));
   const room = { left, right: width - margin, top: 44, bottom };
   const step = (bottom - room.top) / Math.max(3, depth - 1);
-  const places = placesOf(levels, room, step);
-  if (levels.length > 1) drawLevels(builder, levels, places);
+  const rows = rowsOf(levels, room, step);
+  if (levels.length > 1) drawLevels(builder, levels, rows);
   else drawClosed(builder, { ...room, bottom: bottom - 30 }, step);
-  drawRoot(builder, levels[0]?.[0], places[0]![0]!);
-  drawExplanation(builder, comparison, room, step);
+  drawRoot(builder, levels[0]?.[0], rows[0]!.places[0]!);
+  drawExplanation(builder, comparison, room);
+  for (let index = 1; index < levels.length; index++) drawLabel(builder, comparison, rows, index, room);
   if (differences.length === 0) return;
   const found = levels.flatMap((level, index) =>
     level.flatMap(({ key, verdict }, at) =>
-      verdict === "differs" && differences.some((each) => each.key === key) ? [places[index]![at]!] : [],
+      verdict === "differs" && differences.some((each) => each.key === key)
+        ? [jointOf(rows[index]!, at, 1)]
+        : [],
     ),
   );
   const box = cardBox(builder, found, room, cardWidth(builder, comparison) / 2);
@@ -64,7 +85,7 @@ function cardBox({ margin }: ShapeBuilder, found: readonly Point[], room: Box, h
   return { left, right, top: room.bottom + 44, bottom: room.bottom + 44 + cardHeight };
 }
 
-function drawExplanation(builder: ShapeBuilder, comparison: Comparison, room: Box, step: number): void {
+function drawExplanation(builder: ShapeBuilder, comparison: Comparison, room: Box): void {
   const { levels, ended, pair, keys } = comparison;
   const { margin, isNarrow } = builder;
   const [strong, plain] = isNarrow ? [fonts.strong, fonts.small] : [fonts.loud, fonts.note];
@@ -72,13 +93,9 @@ function drawExplanation(builder: ShapeBuilder, comparison: Comparison, room: Bo
   const verdict = levels[0]?.[0]?.verdict ?? "open";
   const fill = { open: "text-3", equal: "ok", differs: "danger" }[verdict];
   const top: TextRun = { text: describeRoots(comparison), font: strong, fill };
-  builder.write(top, [margin, room.top], { width: Math.min(middle - margin - 40, 270) });
-  for (const [index, level] of levels.entries()) {
-    if (index === 0) continue;
-    const lines = describeLevel(level).map((text) => ({ text, font: plain, fill: "text-2" }));
-    const fitted = builder.wrapped(isNarrow ? lines.slice(0, 1) : lines, room.left - margin);
-    builder.write(fitted, [margin, room.top + index * step]);
-  }
+  const hasHashes = levels[0]?.[0]?.hashes !== undefined;
+  const owners = hasHashes ? drawOwners(builder, pair, [middle - rootWidth / 2, room.top], 90) : 0;
+  builder.write(top, [margin, room.top], { width: Math.min(middle - margin - 44 - owners, 270) });
   if (levels.length < 2) {
     const text = `${withCommas(keys)} keys each on ${pair[0]} and ${pair[1]}`;
     builder.write({ text, font: plain, fill: "text-2" }, [middle, room.bottom - 22], {
@@ -97,7 +114,42 @@ function drawExplanation(builder: ShapeBuilder, comparison: Comparison, room: Bo
     align: "right",
     event: ended.event,
     valign: "top",
-    width: room.right - middle - 30,
+    width: room.right - middle - (hasHashes ? 44 : 30),
+  });
+}
+
+/** Beside its level if there is room. Otherwise above it, on the side that the way down leaves free. */
+function drawLabel(
+  builder: ShapeBuilder,
+  { levels, pair }: Comparison,
+  rows: readonly Row[],
+  index: number,
+  room: Box,
+): void {
+  const { margin, isNarrow } = builder;
+  const [level, row] = [levels[index]!, rows[index]!];
+  const [x, y] = row.places[0]!;
+  const run = (text: string): TextRun => ({
+    text,
+    font: isNarrow ? fonts.small : fonts.note,
+    fill: "text-2",
+  });
+  const lines = describeLevel(level).map(run);
+  const edge = x - hashBox.width / 2;
+  const isBeside = room.left > margin || edge > margin + labelWidth;
+  if (row.hasHashes.every(Boolean))
+    drawOwners(builder, pair, [edge, y], edge - (isBeside ? Math.max(room.left, margin + labelWidth) : 4));
+  if (isBeside) {
+    const width = room.left > margin ? room.left - margin : labelWidth;
+    return builder.write(builder.wrapped(isNarrow ? lines.slice(0, 1) : lines, width), [margin, y]);
+  }
+  const label = { ...run(describeLevel(level).join(", ")), font: fonts.plain, halo: "surface" };
+  const way = level.flatMap(({ verdict }, at) => (verdict === "differs" ? row.places[at]![0] : []));
+  const isLeft =
+    Math.min(...way) - room.left >= Math.min(builder.widthOf(label), room.right - Math.max(...way));
+  builder.write(label, [isLeft ? room.left : room.right, y - hashBox.height / 2 - 2], {
+    align: isLeft ? "left" : "right",
+    valign: "bottom",
   });
 }
 

@@ -24,6 +24,8 @@ export interface TreeNode {
   readonly parent: number;
   /** Null for a branch. */
   readonly key: string | null;
+  /** Of both nodes, as their messages carried them. The second is null until the response. Absent without messages. */
+  readonly hashes?: readonly [string, string | null];
   /** The message that asked about it. */
   readonly event: RecordedEvent | undefined;
 }
@@ -112,7 +114,7 @@ function levelsOf(exchange: MerkleExchange | null): TreeNode[][] {
   const treeNodeOf = (part: Branch | KeyPair, parent: number): TreeNode => {
     const key = "key" in part ? part.key : null;
     const event = "key" in part ? asking("keys", part.key) : asking("asked", part.prefix || part.range);
-    return { verdict: part.verdict, parent, key, event };
+    return { verdict: part.verdict, parent, key, hashes: [part.asked, part.answered], event };
   };
   const levels = [[treeNodeOf(root, 0)]];
   // The root of the only range has the same keys below it as the root of all ranges.
