@@ -1057,10 +1057,9 @@ export type CommandParams = {
   /** `from` now compares the keys that both nodes own, and repairs differences. */
   "merkle.compare": { from: string; to: string };
   /**
-   * Leaves `to` with an older value of one key than `from`, until `merkle.compare` names `to`. If the two hold few keys,
-   * it writes some first. All its keys begin with "demo-".
+   * Leaves `to` with an older value of one key than `from`, until `merkle.compare` names `to`. It first adds "demo-" keys.
    */
-  "merkle.differ": { from: string; to: string };
+  "merkle.differ": { from: string; to: string; keys?: number | undefined };
   /** Starts one more node, and returns its name. Without `zone`, it goes to the zone with the fewest nodes. */
   "node.add": { zone?: string | undefined };
   /**

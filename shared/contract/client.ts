@@ -47,13 +47,14 @@ interface PendingCall {
   readonly cancelTimeout: () => void;
 }
 
-/** They start or end processes, and the host tells of each while they last. */
+/** They start or end processes, or write many keys, and the host tells of each while they last. */
 const lasting: readonly CommandName[] = [
   "cluster.new",
   "cluster.join",
   "cluster.resume",
   "hand.continue",
   "hand.steps",
+  "merkle.differ",
   "node.add",
   "node.remove",
   "node.restart",

@@ -348,10 +348,13 @@ export const commandSchemas = {
   /** `from` now compares the keys that both nodes own, and repairs differences. */
   "merkle.compare": z.object(linkPair),
   /**
-   * Leaves `to` with an older value of one key than `from`, until `merkle.compare` names `to`. If the two hold few keys,
-   * it writes some first. All its keys begin with "demo-".
+   * Leaves `to` with an older value of one key than `from`, until `merkle.compare` names `to`. It first adds "demo-" keys.
    */
-  "merkle.differ": z.object(linkPair),
+  "merkle.differ": z.object({
+    ...linkPair,
+    /** Their total, 50 to 1,000, for three tree levels. */
+    keys: z.number().int().min(50).max(1_000).optional(),
+  }),
   /** Starts or stops the background load. */
   "load.set": z.object({
     running: z.boolean(),

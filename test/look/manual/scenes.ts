@@ -157,7 +157,7 @@ const merkle: Scene = {
   size: [1200, 620],
   async play({ page, take }) {
     await button(page, "Make these two differ").click();
-    await sees(page, "1 of 40 shared keys differs.");
+    await sees(page, "1 of 500 shared keys differs.");
     await enlarge(page, "merkle");
     await take("merkle", part(page, "merkle"));
     await page.keyboard.press("Escape");

@@ -1,4 +1,5 @@
 /** The backend for the store: the node program with the store's flags, its readiness, and its part of the HTTP API. */
+import { setImmediate } from "node:timers/promises";
 import { z } from "zod";
 import type { CommandResults, DataAnswer } from "../../../../shared/contract/contract.ts";
 import { LabError } from "../../../../shared/contract/errors.ts";
@@ -22,6 +23,7 @@ import { answerMsFor } from "../../../../shared/lab/pacer.ts";
 
 const comparisonSchema = z.object({ exchange: z.string().nullable().optional() });
 const rangesSchema = z.object({ ranges: z.array(z.object({ range: z.string(), keys: z.number() })) });
+const treeNodeSchema = z.object({ is_leaf: z.boolean(), entries: z.array(z.object({ key: z.string() })) });
 const viewPageSchema = z.object({
   view: z.looseObject({ keys: z.array(z.unknown()) }),
   next: z.string().nullable(),
@@ -119,6 +121,17 @@ export class StoreBackend extends WorkerBackend implements StoreOperator {
   async keysByRange(node: string): Promise<ReadonlyMap<string, number>> {
     const body = await this.#get(node, "/api/v1/merkle-tree");
     return new Map(rangesSchema.safeParse(body).data?.ranges.map(({ range, keys }) => [range, keys]));
+  }
+
+  async keysInLeaf(node: string, range: string, prefix: string): Promise<readonly string[] | null> {
+    const path = `/api/v1/merkle-tree?range=${encodeURIComponent(range)}&prefix=${prefix}`;
+    const body = await this.#get(node, path);
+    const { is_leaf: isLeaf = true, entries = [] } = treeNodeSchema.safeParse(body).data ?? {};
+    return isLeaf ? entries.map(({ key }) => key) : null;
+  }
+
+  nextTurn(): Promise<void> {
+    return setImmediate();
   }
 
   async raftGroups(node: string): Promise<readonly GroupStatus[]> {

@@ -18,7 +18,7 @@ export function storeHandlers(
   return {
     ...raftHandlers(cluster, faults),
     "merkle.compare": ({ from, to }) => compareNodes(cluster(), from, to),
-    "merkle.differ": ({ from, to }) => makeDiffer(cluster(), from, to),
+    "merkle.differ": (params) => makeDiffer(cluster(), params),
   } satisfies Partial<Handlers>;
 }
 

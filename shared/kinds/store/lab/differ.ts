@@ -2,50 +2,38 @@
  * Makes two replicas differ in one key, so that a Merkle comparison has something to find and repair.
  *
  * A write that is lost on its way leaves a hint, and the hint would be faster than any comparison. So the new value is
- * written with an N that is one less: the last owner is not asked, and nobody knows that it lacks the write. Message
- * rules then keep the nodes' own comparisons away from that owner until somebody asks for one.
+ * written with a smaller N: the owner that is to stay behind is not asked, and nobody knows that it lacks the write.
+ * Message rules then keep the nodes' own comparisons away from that owner until somebody asks for one.
  */
+import type { CommandParams, CommandResults } from "../../../contract/contract.ts";
 import { badInput, LabError } from "../../../contract/errors.ts";
 import { keepingApart } from "../trace/divergence/kept-apart.ts";
-import { asKey, asNodeId } from "../../../ids.ts";
-import { sendRequest } from "../../../lab/requests.ts";
-import { leafMax } from "../merkle/tree.ts";
+import { asNodeId } from "../../../ids.ts";
 import { Ring } from "../ring/ring.ts";
+import { fewKeysFor, missingOf } from "./differ/few-keys.ts";
+import { manyKeysFor } from "./differ/many-keys.ts";
+import type { Candidate, Situation } from "./differ/types.ts";
+import { checkCapacity, fill, put } from "./differ/writes.ts";
 import type { StoreCluster } from "./types.ts";
 import { keptApartName } from "../../../text/shown-words.ts";
-
-/** Enough for the range of the key to have branches. */
-const keysInRange = leafMax + 8;
-const keysElsewhere = 8;
-/** In the largest cluster, one key in some thousand has the right owners. */
-const triedMax = 100_000;
-
-interface Candidate {
-  readonly key: string;
-  /** In the order of the ring. */
-  readonly owners: readonly string[];
-  readonly range: string;
-}
 
 const busy = new WeakSet<StoreCluster>();
 
 /** Resolves when `from` holds a newer value of the key than `to`; rejects with LabError. */
-export async function makeDiffer(cluster: StoreCluster, from: string, to: string): Promise<{ key: string }> {
+export async function makeDiffer(
+  cluster: StoreCluster,
+  { from, to, keys }: CommandParams<"merkle.differ">,
+): Promise<CommandResults["merkle.differ"]> {
   checkPair(cluster, from, to);
   if (busy.has(cluster))
     throw new LabError("wrong_state", "Two nodes are being made to differ: wait until that is done.");
   busy.add(cluster);
   try {
-    const candidates = candidatesOf(cluster, from, to);
-    const chosen = candidates.find(({ owners }) => owners.at(-1) === to);
-    if (chosen === undefined) {
-      const message = `${from} and ${to} own no key whose other owners they can all reach: restart those owners, heal the network, or choose two other nodes.`;
-      throw new LabError("wrong_state", message);
-    }
-    await release(cluster);
-    await fill(cluster, from, chosen, candidates);
-    await leaveOut(cluster, from, to, chosen);
-    return { key: chosen.key };
+    const situation = situationOf(cluster, from, to);
+    const { key } = await (keys === undefined
+      ? differAmongFew(cluster, situation)
+      : differAmongMany(cluster, situation, keys));
+    return { key };
   } finally {
     busy.delete(cluster);
   }
@@ -82,8 +70,7 @@ function checkPair(cluster: StoreCluster, from: string, to: string): void {
 const canTalk = ({ network }: StoreCluster, a: string, b: string) =>
   a === b || (!network.settings(a, b).blocked && !network.settings(b, a).blocked);
 
-/** Keys that both nodes own and that `from` can write to all their owners: enough of them to fill one range. */
-function candidatesOf(cluster: StoreCluster, from: string, to: string): Candidate[] {
+function situationOf(cluster: StoreCluster, from: string, to: string): Situation {
   const { supervisor, zones } = cluster;
   const { n, virtualNodes } = cluster.backend.kind.state;
   // A node that was stopped has left the ring.
@@ -96,60 +83,84 @@ function candidatesOf(cluster: StoreCluster, from: string, to: string): Candidat
       : undefined,
   );
   const isInReach = (node: string) => supervisor.statusOf(node) === "running" && canTalk(cluster, from, node);
-  const found: Candidate[] = [];
-  let first: Candidate | undefined;
-  for (let number = 1, inRange = 0; number <= triedMax && inRange < keysInRange; number++) {
-    const key = `demo-${number}`;
-    const owners: readonly string[] = ring.owners(asKey(key), n);
-    if (!owners.includes(from) || !owners.includes(to) || !owners.every(isInReach)) continue;
-    const candidate = { key, owners, range: owners.toSorted().join(",") };
-    found.push(candidate);
-    if (owners.at(-1) === to) first ??= candidate;
-    if (candidate.range === first?.range) inRange += 1;
-  }
-  return found;
+  return { from, to, ring, n, isInReach };
 }
 
-/** Writes the old value of the chosen key to all its owners, and other keys where the trees have too few. */
-async function fill(
-  cluster: StoreCluster,
-  node: string,
-  chosen: Candidate,
-  candidates: readonly Candidate[],
-): Promise<void> {
+async function differAmongFew(cluster: StoreCluster, situation: Situation): Promise<Candidate> {
+  const few = fewKeysFor(situation);
+  await release(cluster);
   // A node whose trees are being built does not list them. Writing the keys again does no harm.
-  const counts = await cluster.backend.keysByRange(node);
-  const countIn = (name: string) => counts.get(name) ?? 0;
-  const others = candidates.filter((each) => each !== chosen);
-  const beside = others.filter(({ range }) => range === chosen.range).slice(0, keysInRange - 1);
-  const elsewhere = others.filter(({ range }) => range !== chosen.range).slice(0, keysElsewhere);
-  const missing = [
-    ...(countIn(chosen.range) > leafMax ? [] : beside),
-    ...elsewhere.filter(({ range }) => countIn(range) === 0),
-  ];
-  cluster.recorder.lab("demonstration", {
-    text: `Make ${node} and ${chosen.owners.at(-1)} differ`,
-    keys: [chosen, ...missing, chosen].map(({ key }) => key),
+  const missing = missingOf(few, await cluster.backend.keysByRange(situation.from));
+  announce(cluster, situation, few.chosen, missing);
+  await writeOldValue(cluster, situation, [few.chosen, ...missing]);
+  await leaveOut(cluster, situation, few.chosen, []);
+  return few.chosen;
+}
+
+async function differAmongMany(
+  cluster: StoreCluster,
+  situation: Situation,
+  keys: number,
+): Promise<Candidate> {
+  const { chosen, missing } = await manyKeysFor(cluster.backend, situation, keys);
+  checkCapacity(cluster, missing.length + 1);
+  await release(cluster);
+  announce(cluster, situation, chosen, missing);
+  await writeOldValue(cluster, situation, [chosen]);
+  await leaveOut(cluster, situation, chosen, missing);
+  return chosen;
+}
+
+function announce(
+  { recorder }: StoreCluster,
+  { from, to }: Situation,
+  chosen: Candidate,
+  others: readonly Candidate[],
+): void {
+  recorder.lab("demonstration", {
+    text: `Make ${from} and ${to} differ`,
+    keys: [chosen, ...others, chosen].map(({ key }) => key),
   });
+}
+
+/** Writes to all owners. The first key is the chosen one. */
+async function writeOldValue(
+  cluster: StoreCluster,
+  { from }: Situation,
+  keys: readonly Candidate[],
+): Promise<void> {
   const [answer] = await Promise.all(
-    [chosen, ...missing].map(({ key, owners }) => put(cluster, node, key, "bread", owners.length)),
+    keys.map(({ key, owners }) => put(cluster, from, key, "bread", owners.length)),
   );
-  if (answer!.replicas.join() !== chosen.owners.join())
+  if (answer!.replicas.join() !== keys[0]!.owners.join())
     throw new LabError("wrong_state", "A node is joining or leaving: try again when the keys have moved.");
 }
 
+/**
+ * Writes `others` to all owners, and then the new value to the owners before `to`. The rules come first: a comparison
+ * that began among so many writes in flight would still be going on afterwards, and could repair the key.
+ */
 async function leaveOut(
   cluster: StoreCluster,
-  from: string,
-  to: string,
+  { from, to }: Situation,
   { key, owners }: Candidate,
+  others: readonly Candidate[],
 ): Promise<void> {
   const { network, supervisor, undo } = cluster;
   const rules = keepingApart(asNodeId(to), key);
-  for (const rule of rules) network.addRule(rule);
+  const stands = () => network.rulesNamed(keptApartName).includes(rules[0]);
+  const keepApart = () => {
+    for (const rule of rules) network.addRule(rule);
+    return supervisor.fence();
+  };
   try {
-    await supervisor.fence();
-    await put(cluster, from, key, "milk", owners.length - 1);
+    await keepApart();
+    if (others.length > 0) {
+      await fill(cluster, from, others);
+      // Somebody may have ended the rules meanwhile.
+      if (!stands()) await keepApart();
+    }
+    await put(cluster, from, key, "milk", owners.indexOf(to));
   } catch (error) {
     await release(cluster);
     throw error;
@@ -157,20 +168,7 @@ async function leaveOut(
   undo.push({
     label: `Let ${to} compare again`,
     now: `${to} compares its keys with other nodes again`,
-    stands: () => network.rulesNamed(keptApartName).includes(rules[0]),
+    stands,
     undo: () => release(cluster),
   });
 }
-
-/** Writes to the first `n` owners, and waits for all of them. */
-const put = (cluster: StoreCluster, node: string, key: string, value: string, n: number) =>
-  sendRequest(cluster, node, {
-    op: "put",
-    key,
-    value,
-    n,
-    r: 1,
-    w: n,
-    sloppy: false,
-    consistency: "eventual",
-  });

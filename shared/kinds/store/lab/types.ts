@@ -23,6 +23,10 @@ export interface StoreOperator extends LabBackend {
   compare(node: string, peer: string): Promise<CommandResults["merkle.compare"]>;
   /** The number of keys in each Merkle tree. Empty while the trees are being built. */
   keysByRange(node: string): Promise<ReadonlyMap<string, number>>;
+  /** The keys under a prefix of one tree. Null unless that is a leaf, and empty while the trees are being built. */
+  keysInLeaf(node: string, range: string, prefix: string): Promise<readonly string[] | null>;
+  /** Resolves when the lab's other work has had its turn, for the pauses of a long computation. */
+  nextTurn(): Promise<void>;
   /** Empty when the node does not answer. */
   raftGroups(node: string): Promise<readonly GroupStatus[]>;
   steer(node: string, order: RaftOrder): Promise<void>;

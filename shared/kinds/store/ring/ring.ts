@@ -31,7 +31,7 @@ export interface RingPoint {
 }
 
 /** The first four bytes of the SHA-256 of `text`, big endian. */
-function ringPosition(text: string): number {
+export function ringPosition(text: string): number {
   return Number.parseInt(sha256Hex(text).slice(0, 8), 16);
 }
 

@@ -107,6 +107,16 @@ class SimulatedStoreBackend extends SimulatedBackend implements StoreOperator {
     return new Map(forest?.ranges.map((range) => [range, forest.tree(range)!.count]));
   }
 
+  async keysInLeaf(node: string, range: string, prefix: string): Promise<readonly string[] | null> {
+    const tree = this.#replicaOf(node)?.merkle?.forest.tree(range);
+    if (tree === undefined) return [];
+    return tree.isLeaf(prefix) ? tree.keysUnder(prefix).map(([key]) => key) : null;
+  }
+
+  nextTurn(): Promise<void> {
+    return this.parts.waits.sleep(10);
+  }
+
   async raftGroups(node: string): Promise<readonly GroupStatus[]> {
     return (this.#replicaOf(node)?.strong.groups ?? []).map(({ raft: { role, term, log } }) => {
       const { voters, isPinned } = log.configuration;

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { CommandParams } from "../../../../../shared/contract/contract.ts";
 import { keptApartIn } from "../../../../../shared/kinds/store/trace/divergence/kept-apart.ts";
 import { levelsOf } from "../../../../../shared/kinds/store/trace/divergence/levels.ts";
+import { ringPosition } from "../../../../../shared/kinds/store/ring/ring.ts";
 import { asKey } from "../../../../../shared/ids.ts";
 import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { pair, surveyOf } from "../../../../shared/kinds/store/trace/divergence/watched.ts";
@@ -86,7 +87,7 @@ describe("merkle.differ", () => {
     });
   });
 
-  it("works when every node holds every key, twice, and its rules can be ended", async () => {
+  it("works when every node holds every key, twice, also with many keys, and its rules can be ended", async () => {
     await begin({ nodes: 2, n: 2, r: 1, w: 1, replication: { antiEntropyInterval: 0 } });
     await differ("node-2", "node-1");
     const { key } = await differ("node-2", "node-1");
@@ -101,6 +102,16 @@ describe("merkle.differ", () => {
     await differ("node-1", "node-2");
     await end();
     await eventually(async () => expect(await running.acts("end-rule")).toHaveLength(3));
+
+    const params = { from: "node-1", to: "node-2", keys: 100 };
+    await running.call("merkle.differ", params);
+    const { key: deep } = await running.call("merkle.differ", params);
+    await eventually(async () =>
+      expect((await running.acts("demonstration"))[4]?.detail!["keys"]).toEqual([deep, deep]),
+    );
+    const prefix = ringPosition(deep).toString(16).padStart(8, "0").slice(0, 2);
+    expect((await hashesOf("node-2", `?range=node-1,node-2&prefix=${prefix[0]}`)).has(prefix)).toBe(true);
+    expect((await hashesOf("node-2", `?range=node-1,node-2&prefix=${prefix}`)).has(deep)).toBe(true);
   });
 
   it("refuses with a sentence where it cannot be done", async () => {
