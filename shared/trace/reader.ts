@@ -148,7 +148,9 @@ export const plainReader: TraceReader = {
     event.name === "request" ||
     event.name === "start" ||
     event.at !== before.at ||
-    event.life !== before.life,
+    event.life !== before.life ||
+    // An exported part may lack the event that began the step (./diagram/stamps.ts).
+    event.detail?.["diagramClock"] !== undefined,
   carriesData: ({ op }) => op !== "membership",
   sentence: () => null,
   label: () => null,
