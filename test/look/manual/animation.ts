@@ -15,12 +15,12 @@ const captions = {
 type Step = keyof typeof captions;
 const steps = Object.keys(captions) as Step[];
 
-/** With other keys, the Merkle tree has branches. */
+/** With other keys, the Merkle tree has several ranges. */
 export async function writeOtherKeys({ page, lab }: Pick<Stage, "page" | "lab">): Promise<void> {
-  const put = (index: number) =>
-    lab.call("data.put", { node: "node-1", key: `item-${index}`, value: "x", w: 3 });
-  for (let index = 0; index < 700; index += 100)
-    await Promise.all(Array.from({ length: 100 }, (_, more) => put(index + more)));
+  // The story does not draw the keys of a load.
+  await lab.call("load.set", { running: true, opsPerSecond: 40 });
+  await page.waitForTimeout(3_000);
+  await lab.call("load.set", { running: false });
   // The outline takes requests that follow within six seconds for a part of the same load.
   await page.waitForTimeout(7_000);
 }
