@@ -123,6 +123,7 @@ const narrower: Record<string, readonly string[]> = {
     "shared/kinds/store/broadcast",
     "shared/kinds/store/cluster-snapshots",
     "shared/kinds/store/membership",
+    "shared/kinds/store/merkle",
     "shared/kinds/store/replication",
     "shared/kinds/store/ring",
     "shared/kinds/store/strong",

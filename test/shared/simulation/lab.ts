@@ -152,7 +152,7 @@ export class SimulatedLab {
     const lines = this.events.filter(isWanted).map(({ node, type, name, peer, detail }) => {
       const what = type === "local" ? name : `${type} ${name}`;
       const other = peer === undefined ? "" : ` ${type === "receive" ? "from" : "to"} ${peer}`;
-      const { life: _life, hash: _hash, dot, dots, decided, ...rest } = detail ?? {};
+      const { life: _life, hash: _hash, merkle: _merkle, dot, dots, decided, ...rest } = detail ?? {};
       // A stored version's numbers differ from host to host; those of a conflict are what it is about.
       const told = dot === undefined && dots !== undefined ? { ...rest, dots } : rest;
       const decision = decided === undefined ? "" : ` (${(decided as { kind: string }).kind})`;

@@ -37,8 +37,8 @@ describe("a key that was deleted", () => {
     expect(holders(lab, "k")).toEqual(names);
     lab.run(0.5 * lifetime);
     expect(holders(lab, "k")).toEqual([]);
-    expect(named(lab, "reaped").map((event) => [event.node, event.detail])).toEqual(
-      expect.arrayContaining(names.map((name) => [name, { keys: ["k"] }])),
+    expect(named(lab, "reaped").map((event) => [event.node, event.detail?.["keys"]])).toEqual(
+      expect.arrayContaining(names.map((name) => [name, ["k"]])),
     );
     for (const name of names) {
       lab.act(kill(name));
