@@ -37,7 +37,7 @@ function reportCost(bench: string, events: readonly RecordedEvent[]): void {
     JSON.stringify(batch, (name, value) => (name === "merkle" ? undefined : value)),
   );
   const pairs = Array.from({ length: 8 }, (_, round) =>
-    round % 2 === 0 ? [record(whole), record(bare)] : [record(bare), record(whole)].reverse(),
+    round % 2 === 0 ? [record(whole), record(bare)] : [record(bare), record(whole)].toReversed(),
   );
   for (const [field, name] of [
     ["bytes", "size"],

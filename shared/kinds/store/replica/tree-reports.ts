@@ -55,7 +55,7 @@ export class TreeReports {
 
   /** Everything as it is now, for a lab that has missed events. Reading it changes nothing. */
   get present(): Detail {
-    return { merkle: { number: this.#number, ...this.#listing() } as Detail };
+    return { merkle: { number: this.#number, ...this.#listing() } };
   }
 
   /** Adds the report of a step to one of its events. */

@@ -24,7 +24,7 @@ export function ownTrees(lab: DrivenLab): Map<NodeId, KeyRanges> {
     lab.state().nodes.flatMap(({ id }) => {
       const { process } = lab.lab.machineOf(id);
       const ranges = process?.isIdle === true ? replicaOf(process).merkle : null;
-      return ranges === null ? [] : [[id as NodeId, ranges] as const];
+      return ranges === null ? [] : [[id, ranges] as const];
     }),
   );
 }

@@ -12,17 +12,18 @@ export interface Carried {
   readonly hash: string | null;
 }
 
+const ofSubtrees = (hashes: Readonly<Record<string, string>> = {}, level = 0, range = ""): Carried[] =>
+  Object.entries(hashes).map(([subtree, hash]) => ({
+    place: level === 0 ? null : level === 1 ? { range: subtree, digits: "" } : { range, digits: subtree },
+    hash,
+  }));
+
 export function carriedBy(send: RecordedEvent, placement: Placement): Carried[] {
   const { name, detail } = typed(send);
   const ofKey = (key: string, hash: string | null): Carried => ({
     place: placeOfKey(placement.of(key as Key)),
     hash,
   });
-  const ofSubtrees = (hashes: Readonly<Record<string, string>> = {}, level = 0, range = ""): Carried[] =>
-    Object.entries(hashes).map(([subtree, hash]) => ({
-      place: level === 0 ? null : level === 1 ? { range: subtree, digits: "" } : { range, digits: subtree },
-      hash,
-    }));
   switch (name) {
     case "COMPARE":
       return ofSubtrees(detail.asked, detail.level, detail.range);

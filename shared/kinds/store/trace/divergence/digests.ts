@@ -100,11 +100,12 @@ function foldReport(state: DigestState, event: RecordedEvent): void {
   state.trees.set(node, { event: id, at, life, number, ring });
 }
 
+const isCount = (value: unknown, max: number): boolean =>
+  Number.isInteger(value) && (value as number) >= 1 && (value as number) <= max;
+
 /** Undefined for a ring that no node can have. */
 function ringOf(ring: { readonly [Name in keyof ReportedRing]?: unknown }): ReportedRing | undefined {
   const { nodes, virtualNodes, n } = ring;
-  const isCount = (value: unknown, max: number): boolean =>
-    Number.isInteger(value) && (value as number) >= 1 && (value as number) <= max;
   const isRing = nodes !== undefined && isCount(virtualNodes, virtualNodesMax) && isCount(n, Infinity);
   return isRing ? (ring as ReportedRing) : undefined;
 }

@@ -58,9 +58,10 @@ it("a keyframe gives the trees of the whole recording, wherever the cursor has b
   expect(diffIn(part, first)).toEqual({ node: "A", lack: "not loaded" });
 });
 
+const reportsOf = (events: readonly RecordedEvent[]) =>
+  events.filter(({ node, detail }) => node === "C" && detail?.["merkle"] !== undefined);
+
 describe("no hash is shown", () => {
-  const reportsOf = (events: readonly RecordedEvent[]) =>
-    events.filter(({ node, detail }) => node === "C" && detail?.["merkle"] !== undefined);
   const changed = (change: (report: object) => unknown) => {
     const { all } = withStaleKeys("ABC", 5, []).eventLog;
     const event = reportsOf(all).at(-2)!;
