@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { Axe } from "../../../shell/axe.ts";
 import { useSimulatedWindow } from "../../../shell/real-window.ts";
+import { judgeScreen } from "../../../walk/screen-rules.ts";
 
 describe("the Merkle diff", () => {
   const real = useSimulatedWindow();
@@ -57,6 +58,7 @@ describe("the Merkle diff", () => {
       .getByText(/^\{node-\d: \d.*\}$/)
       .waitFor();
     await axe.look("a step", '[data-part="merkle"]');
+    expect(await judgeScreen(page, [])).toEqual([]);
 
     await root.focus();
     for (const key of ["ArrowDown", "ArrowDown", "End", "ArrowLeft"]) await page.keyboard.press(key);
