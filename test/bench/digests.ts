@@ -76,9 +76,8 @@ export async function digests(): Promise<void> {
     await new Promise((done) => setTimeout(done, 20_000));
     underLoad = await recorded(lab);
   });
-  await withLab(["--nodes=3"], async (page, lab) => {
+  await withLab(["--nodes=3", "--load=0"], async (page, lab) => {
     await lab.call("pace.set", { pace: "real" });
-    await lab.call("load.set", { running: false });
     for (let first = 0; first < keys; first += 50)
       await Promise.all(
         Array.from({ length: 50 }, (_, index) =>
@@ -94,7 +93,9 @@ export async function digests(): Promise<void> {
     await dragTo(0.99, 1);
     await page.mouse.down();
     const { perSecond, ...detail } = await meter.framesDuring(async () => {
-      for (const share of [0.9, 0.99]) await dragTo(share, 60);
+      await dragTo(0.7, 100);
+      await page.getByText(/ [1-9],\d{3} shared keys/).waitFor();
+      await dragTo(0.99, 100);
     });
     report({
       bench: "digests-cursor",
