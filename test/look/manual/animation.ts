@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { cutOffTwo, pictureOf, write, writeOf } from "../../renderer/timeline/story/by-hand.ts";
 import { animated, type Frame, withPalette } from "./palette.ts";
-import type { Scene, Stage } from "./scenes.ts";
+import type { Scene } from "./scenes.ts";
 
 const captions = {
   Write: "The key cart is stored on three of five processes.",
@@ -14,16 +14,6 @@ const captions = {
 };
 type Step = keyof typeof captions;
 const steps = Object.keys(captions) as Step[];
-
-/** With other keys, the Merkle tree has several ranges. */
-export async function writeOtherKeys({ page, lab }: Pick<Stage, "page" | "lab">): Promise<void> {
-  // The story does not draw the keys of a load.
-  await lab.call("load.set", { running: true, opsPerSecond: 40 });
-  await page.waitForTimeout(3_000);
-  await lab.call("load.set", { running: false });
-  // The outline takes requests that follow within six seconds for a part of the same load.
-  await page.waitForTimeout(7_000);
-}
 
 /** A strip with all steps and the caption of one. It is drawn over the lab for a moment, so it has the lab's font. */
 async function captionOf(page: Page, step: Step): Promise<Buffer> {
@@ -54,7 +44,7 @@ export const animation: Scene = {
   pictures: ["lab"],
   flags: ["--pace=slow"],
   size: [1280, 850],
-  async play({ page, lab, save }) {
+  async play({ page, save }) {
     const frames: Frame[] = [];
     const hold = async (step: Step, seconds: number) => {
       await page.mouse.move(0, 0);
@@ -64,13 +54,12 @@ export const animation: Scene = {
     };
     const sees = (text: string | RegExp) => page.getByText(text).first().waitFor();
 
-    await writeOtherKeys({ page, lab });
     await write(page, "node-1", "bread");
     await hold("Write", 3);
 
     await cutOffTwo(page);
     await write(page, "node-1", "milk");
-    await sees(/1 of \d+ shared keys differs/);
+    await sees(/1 of \d+ shared keys? differs/);
     await hold("Partition", 4);
 
     await write(page, "node-5", "eggs");

@@ -31,7 +31,7 @@ import {
   endFirstRun,
   goBackToStepFour,
 } from "../../renderer/waiting/first-demonstration.ts";
-import { animation, writeOtherKeys } from "./animation.ts";
+import { animation } from "./animation.ts";
 import { firstApplication } from "./first-application.ts";
 import { tryHunt, tryLesson, tryServer } from "./first-examples.ts";
 import { exportDialog, restart, retryStorm } from "./guides.ts";
@@ -69,8 +69,7 @@ const partition: Scene = {
   pictures: ["window", "timeline", "ring", "conflicts"],
   flags: ["--pace=slow"],
   size: [1280, 850],
-  async play({ page, lab, take }) {
-    await writeOtherKeys({ page, lab });
+  async play({ page, take }) {
     await write(page, "node-1", "bread");
     await cutOffTwo(page);
     await write(page, "node-1", "milk");
@@ -154,7 +153,7 @@ const labByHand: Scene = {
 const merkle: Scene = {
   pictures: ["merkle", "cluster-snapshots"],
   flags: ["--nodes=3"],
-  size: [1200, 620],
+  size: [1280, 760],
   async play({ page, take }) {
     await button(page, "Make these two differ").click();
     await sees(page, "1 of 500 shared keys differs.");
