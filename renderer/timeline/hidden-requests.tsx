@@ -48,13 +48,14 @@ export function HiddenRequests() {
   const { count, noun, isWhole, ownHidden, isCounted, way } = hidden;
   const requests = `${isWhole ? "" : "At least "}${plural(count, noun)} hidden`;
   const keys = `${plural(ownHidden, "key")} hidden${isCounted ? ", still counted in the diagram clock" : ""}`;
+  const text = ownHidden === 0 ? requests : keys;
+  // A shortened number would be a wrong one.
+  const minWidth = `${text.search(/\d /) + 3}ch`;
   return (
     <span className={styles["hidden"]}>
-      {ownHidden === 0 ? (
-        <span title={requests}>{requests}</span>
-      ) : (
-        <span title={`${keys}. ${requests}.`}>{keys}</span>
-      )}
+      <span title={ownHidden === 0 ? requests : `${keys}. ${requests}.`} style={{ minWidth }}>
+        {text}
+      </span>
       <Link onClick={ways[way]}>{way}</Link>
     </span>
   );
