@@ -41,7 +41,7 @@ const cardHeight = 6.4;
 const stepMin = boxHeight + nameHeight + 1.1;
 const stepMax = 8.5;
 const gap = 0.22;
-const widths = { root: [5, 5.5], ranges: [4, 5.5], branches: [2.75, 4.5], keys: [4.5, 7.5] } as const;
+const widths = { root: [5, 5.5], ranges: [4, 5.5], branches: [2.75, 4.5], keys: [4.9, 7.5] } as const;
 const digitWidth = 0.57;
 /** Sixteen subtrees fit into this width. */
 const wholeWidth = margin + 16 * (widths.branches[0] + gap) + 0.2;

@@ -29,7 +29,8 @@ export function hashedFocusAt(
   const first = focusAt(eventLog, model, at, wishes);
   if (first === null) return null;
   const { placement } = first;
-  const survey = surveyDigests(eventLog, model, surveyAt(eventLog, placement, at, at !== null));
+  const byVersions = surveyAt(eventLog, placement, at, at !== null);
+  const survey = surveyDigests(eventLog, model, byVersions);
   const pairs = survey.differences
     .filter(({ keys }) => wishes.key === null || keys.includes(wishes.key))
     .map(({ pair }) => pair);
@@ -39,5 +40,17 @@ export function hashedFocusAt(
     : (pairs.find((each) => isSamePair(each, wishes.before)) ?? pairs[0]);
   const focus = isFree && pair !== undefined ? focusAt(eventLog, model, at, { ...wishes, pair })! : first;
   const differingNow = keysOfPair(survey, focus.diff.pair).map((key) => placement.of(key));
-  return { ...surveyed(focus, survey), differingNow };
+  const endedAt = wishes.exchange === null ? focus.exchange?.ended?.event.at : undefined;
+  const hasChanged = focus.diff.pair.some(
+    (node) => (model.trees.get(node)?.at ?? -Infinity) > (endedAt ?? Infinity),
+  );
+  // The result of a comparison must not hide a newer difference.
+  const present = hasChanged &&
+    differingNow.length > 0 && {
+      exchange: null,
+      repair: null,
+      at: model.at,
+      diff: byVersions.diffOf(focus.diff.pair),
+    };
+  return { ...surveyed(focus, survey), differingNow, ...present };
 }

@@ -4,6 +4,8 @@ import { type DiffScene, diffSceneOf } from "../../../../../renderer/kinds/store
 import { hashedFocusAt } from "../../../../../renderer/kinds/store/merkle/hashed-focus.ts";
 import { describeKey } from "../../../../../renderer/kinds/store/merkle/key-verdict.ts";
 import { comparedIn } from "../../../../../renderer/kinds/store/merkle/value-box.ts";
+import { asKey } from "../../../../../shared/ids.ts";
+import { focusAt } from "../../../../../shared/kinds/store/trace/divergence/focus.ts";
 import type { TreePlace } from "../../../../../shared/kinds/store/trace/divergence/tree-diff.ts";
 import { dottedCopiesAt } from "../../../../../shared/kinds/store/trace/replicas/key-history.ts";
 import { EventLog } from "../../../../../shared/trace/event-log.ts";
@@ -76,6 +78,21 @@ it("shows one moment when the repair is stored, and its response is still in fli
   expect(scene.sentences[0]).toBe("Their 10 shared keys are identical.");
   expect(scene).toMatchObject({ values: "equal", focus: { key: "key-7", cluster: { differing: 0 } } });
   expect(pathOf(scene).map(({ verdict }) => verdict)).not.toContain("differs");
+});
+
+it("a repair of the chosen key does not hide a newer difference in another", () => {
+  const watched = Watched.of(["A", "B", "C"], onlyComparisons);
+  watched.writeWithout("C", ["cart"]);
+  watched.compare("A", "C");
+  watched.lab.run(1_000);
+  watched.writeWithout("C", ["seat"]);
+  const { eventLog } = watched;
+  const wishes = { key: asKey("cart"), pair: null, exchange: null, before: null };
+  expect(focusAt(eventLog, modelAt(eventLog, null), null, wishes)?.exchange).not.toBeNull();
+  expect(hashedFocusAt(eventLog, modelAt(eventLog, null), null, wishes)).toMatchObject({
+    exchange: null,
+    differingNow: [{ key: "seat" }],
+  });
 });
 
 it("finds a key that differs beside its versions", () => {
