@@ -39,7 +39,7 @@ import { joined } from "./joined.ts";
 import { systemProof } from "./system-proof.ts";
 import { zones } from "./zones.ts";
 
-export interface Stage {
+interface Stage {
   readonly page: Page;
   readonly lab: Awaited<ReturnType<typeof connectToLab>>;
   /** Saves a picture that is cropped to the parts, or of the whole window. */

@@ -1,7 +1,7 @@
 /** Compares the hashes that the Merkle diff draws with the nodes' own trees, and with their recorded comparisons. */
 import { diffSceneOf, type DiffScene } from "../../../../renderer/kinds/store/merkle/diff-scene.ts";
 import { hashedFocusAt } from "../../../../renderer/kinds/store/merkle/hashed-focus.ts";
-import type { Key, NodeId } from "../../../../shared/ids.ts";
+import { asNodeId, type Key, type NodeId } from "../../../../shared/ids.ts";
 import type { KeyRanges } from "../../../../shared/kinds/store/replication/anti-entropy/ranges.ts";
 import { replicaOf } from "../../../../shared/kinds/store/simulation/adapter.ts";
 import { carriedBy, isSamePlace } from "../../../../shared/kinds/store/trace/divergence/carried.ts";
@@ -24,7 +24,7 @@ export function ownTrees(lab: DrivenLab): Map<NodeId, KeyRanges> {
     lab.state().nodes.flatMap(({ id }) => {
       const { process } = lab.lab.machineOf(id);
       const ranges = process?.isIdle === true ? replicaOf(process).merkle : null;
-      return ranges === null ? [] : [[id, ranges] as const];
+      return ranges === null ? [] : [[asNodeId(id), ranges] as const];
     }),
   );
 }

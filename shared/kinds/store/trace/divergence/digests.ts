@@ -130,9 +130,11 @@ function setDigest(
   for (const [digest, size, nodes] of digests.get(key) ?? none) {
     const holders = nodes.filter((each) => each !== node);
     if (digest === reported?.[0]) isShared = holders.push(node) > 0;
-    if (holders.length > 0) held.push([digest, size, holders]);
+    if (holders.length > 0) held.push([digest, size, holders.sort()]);
   }
   if (reported !== null && !isShared) held.push([...reported, [node]]);
+  // Sorted, so that the state does not depend on the order in which the nodes' events were recorded.
+  held.sort(([a], [b]) => (a < b ? -1 : 1));
   if (held.length > 0) digests.set(key, held);
   else digests.delete(key);
 }

@@ -61,14 +61,14 @@ it("a keyframe gives the trees of the whole recording, wherever the cursor has b
 const reportsOf = (events: readonly RecordedEvent[]) =>
   events.filter(({ node, detail }) => node === "C" && detail?.["merkle"] !== undefined);
 
-describe("no hash is shown", () => {
-  const changed = (change: (report: object) => unknown) => {
-    const { all } = withStaleKeys("ABC", 5, []).eventLog;
-    const event = reportsOf(all).at(-2)!;
-    const merkle = change(event.detail!["merkle"] as object) as never;
-    return EventLog.of(all.with(event.id - 1, { ...event, detail: { ...event.detail, merkle } }));
-  };
+const changed = (change: (report: object) => unknown) => {
+  const { all } = withStaleKeys("ABC", 5, []).eventLog;
+  const event = reportsOf(all).at(-2)!;
+  const merkle = change(event.detail!["merkle"] as object) as never;
+  return EventLog.of(all.with(event.id - 1, { ...event, detail: { ...event.detail, merkle } }));
+};
 
+describe("no hash is shown", () => {
   it.each([
     ["is missing", () => undefined],
     ["is no object", () => 7],
