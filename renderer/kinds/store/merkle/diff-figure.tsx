@@ -1,11 +1,12 @@
 /** The enlarged Merkle diff: each box has the hashes of both nodes, and can be opened by pointer or arrow keys. */
-import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from "react";
+import { type CSSProperties, type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from "react";
 import type { Focus } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import type { HashedNode, TreePlace } from "../../../../shared/kinds/store/trace/divergence/tree-diff.ts";
 import type { Pair } from "../../../../shared/kinds/store/trace/divergence/placement.ts";
 import { Aloud } from "../../../base/ui/aloud.tsx";
 import { cx } from "../../../base/ui/cx.ts";
 import { useSize } from "../../../base/ui/use-size.ts";
+import { fitted } from "../../../cluster/labels.ts";
 import { describeTreeNode, shownHashes } from "./describe.ts";
 import {
   boxHeight,
@@ -16,6 +17,7 @@ import {
   margin,
   middleOf,
   nameHeight,
+  usualCardHeight,
 } from "./diff-layout.ts";
 import type { DiffScene } from "./diff-scene.ts";
 import { boxName, levelWords } from "./diff-sentences.ts";
@@ -41,7 +43,8 @@ const toneOf = (box: DiffBox): string | undefined => styles[leadOf(box).tone ?? 
 export function DiffFigure({ scene, focus, onOpen }: Props) {
   const [element, size] = useSize<HTMLDivElement>();
   const { levels, diff } = scene;
-  const layout = size && diffLayoutOf(levels, size);
+  const [cardHeight, setCardHeight] = useState(usualCardHeight);
+  const layout = size && diffLayoutOf(levels, size, cardHeight);
   /** The level whose open box gets the keyboard's focus when it is drawn. */
   const wanted = useRef<number | null>(null);
   const focusLevel = (depth: number): void =>
@@ -76,7 +79,7 @@ export function DiffFigure({ scene, focus, onOpen }: Props) {
     <div
       ref={element}
       className={cx(styles["figure"], diff.rings !== null && styles["incomparable"])}
-      style={{ minHeight: size === null ? undefined : leastHeight(levels, size.em) }}
+      style={{ minHeight: size === null ? undefined : leastHeight(levels, size.em, cardHeight) }}
     >
       {layout !== null && (
         <section
@@ -112,18 +115,36 @@ export function DiffFigure({ scene, focus, onOpen }: Props) {
             />
           ))}
           {end !== undefined && (
-            <KeyCard
-              scene={scene}
-              focus={focus}
-              box={leadOf(end)}
-              middle={middleOf(end)}
-              room={layout.width}
-            />
+            <Measured height={cardHeight} onHeight={setCardHeight}>
+              {" "}
+              <KeyCard
+                scene={scene}
+                focus={focus}
+                box={leadOf(end)}
+                middle={middleOf(end)}
+                room={layout.width}
+              />
+            </Measured>
           )}
         </section>
       )}
     </div>
   );
+}
+
+/** Reports the height of the card in em, if it has changed by more than rounding does. */
+function Measured(props: {
+  readonly height: number;
+  readonly onHeight: (height: number) => void;
+  readonly children: ReactNode;
+}) {
+  const { height, onHeight, children } = props;
+  const [element, size] = useSize<HTMLDivElement>();
+  const measured = Math.max(usualCardHeight, size === null ? height : size.height / size.em + 0.4);
+  useEffect(() => {
+    if (Math.abs(measured - height) > 0.4) onHeight(measured);
+  }, [measured, height, onHeight]);
+  return <div ref={element}>{children}</div>;
 }
 
 function Edges({ row, above }: { readonly row: DiffRow; readonly above: DiffRow }) {
@@ -163,7 +184,7 @@ function Row({ row, depth, parent, pair, onOpen, onKeyDown }: RowProps) {
       data-depth={depth}
     >
       <p className={styles["level"]} style={{ width: inEm(margin - 1.5) }}>
-        <b title={name}>{name}</b>
+        <b title={name}>{fitted(name, margin - 1.6, 1)}</b>
         <span>{verdict}</span>
       </p>
       <span className={styles["discs"]} style={{ left: inEm(boxes[0]!.left - 1.55) }}>
@@ -197,7 +218,9 @@ function Row({ row, depth, parent, pair, onOpen, onKeyDown }: RowProps) {
                 <Hashes box={lead} />
               )}
             </span>
-            <span className={styles["name"]}>{box.isGroup ? "" : boxName(lead)}</span>
+            <span className={styles["name"]}>
+              {box.isGroup ? "" : fitted(boxName(lead), box.width, 0.85, level.treeNodes.map(boxName))}
+            </span>
           </button>
         );
       })}

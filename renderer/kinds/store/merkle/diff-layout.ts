@@ -37,7 +37,8 @@ export const boxHeight = 2.8;
 export const nameHeight = 1.3;
 /** Kept free at the left for the words of each level, and for the two nodes' discs. */
 export const margin = 11;
-const cardHeight = 6.4;
+/** Siblings and long vectors make the card higher. */
+export const usualCardHeight = 6.4;
 const stepMin = boxHeight + nameHeight + 1.1;
 const stepMax = 8.5;
 const gap = 0.22;
@@ -49,12 +50,16 @@ const wholeWidth = margin + 16 * (widths.branches[0] + gap) + 0.2;
 export const middleOf = ({ left, width }: DiffBox): number => left + width / 2;
 
 /** The height in pixels below which the view scrolls. */
-export const leastHeight = (levels: readonly HashedLevel[], em: number): number =>
+export const leastHeight = (levels: readonly HashedLevel[], em: number, cardHeight: number): number =>
   leastType(em) * (levels.length * stepMin + cardHeight);
 
 const leastType = (em: number): number => 0.9 * em;
 
-export function diffLayoutOf(levels: readonly HashedLevel[], size: Size): DiffLayout {
+export function diffLayoutOf(
+  levels: readonly HashedLevel[],
+  size: Size,
+  cardHeight = usualCardHeight,
+): DiffLayout {
   const fitting = Math.min(
     size.width / wholeWidth,
     size.height / (Math.max(levels.length, 4) * stepMin + cardHeight),

@@ -112,7 +112,8 @@ export function diffSceneOf(given: Focus, setting: Setting, wishes: DiffWishes):
   const end = last.kind === "keys" ? last.treeNodes[last.way] : undefined;
   const key: Key | null = end?.place?.key ?? null;
   const focus = { ...(survey ? surveyed(given, survey) : given), key, at: model.at };
-  const facts = { diff, differing, focus: given, message, wishes };
+  const isChosenEqual = key !== null && key === given.key && end?.verdict === "equal";
+  const facts = { diff, differing, focus: given, isChosenEqual, message, wishes };
   return {
     levels,
     values: end === undefined ? null : end.verdict === "equal" ? "equal" : "differs",

@@ -23,6 +23,8 @@ interface Facts {
   /** Without writes in flight. */
   readonly differing: readonly LeafPosition[];
   readonly focus: Focus;
+  /** Whether the path leads to the chosen key, and that is equal. */
+  readonly isChosenEqual: boolean;
   readonly message: ExchangeMessage | null;
   readonly wishes: { readonly count: number; readonly hasCaption: boolean };
 }
@@ -45,19 +47,18 @@ export function diffSentences(facts: Facts, setting: Setting): Sentences {
     : [state[0], result[1]];
 }
 
-function stateOf({ diff, differing, focus, wishes }: Facts, setting: Setting): Sentences {
+function stateOf({ diff, differing, focus, isChosenEqual, wishes }: Facts, setting: Setting): Sentences {
   const { rings, shared, pair, hashesToFind } = diff;
   if (rings !== null) return ["Their rings differ, so they decline to compare.", describeRings(pair, rings)];
   const [count, all] = [differing.length, plural(shared, "shared key")];
   const inFlight = diff.differing.length - count;
   if (count > 0) {
-    const isOfOthers = focus.key !== null && !diff.differing.some(({ key }) => key === focus.key);
     const cost = `Comparing ${plural(hashesToFind, "hash", "hashes")} finds ${count === 1 ? "it" : "them"}.`;
     const advice = adviceFor(diff, setting);
     const hasCost = inFlight === 0 && (advice === "" || wishes.hasCaption);
     return [
       `${groupedCount(count)} of ${all} ${count === 1 ? "differs" : "differ"}.`,
-      isOfOthers && focus.exchange === null
+      isChosenEqual && focus.exchange === null
         ? "They agree on this key."
         : `${hasCost ? cost : ""} ${advice}`.trim(),
     ];

@@ -77,7 +77,8 @@ export function DifferButton(props: {
     if (answer !== undefined && "key" in answer) chooseKey(answer.key, false);
     usePending.setState({ pending: null });
   };
-  const waiting = busy ?? (shown.isComparing ? "Comparing…" : null);
+  const comparing = isByHand ? "Compares while time passes…" : "Comparing…";
+  const waiting = busy ?? (shown.isComparing ? comparing : null);
   // A button that is disabled would lose the keyboard's focus.
   if (waiting !== null) return <Button aria-disabled>{waiting}</Button>;
   if (!differs && kept === null)

@@ -8,12 +8,13 @@ import { shortName } from "../../../base/nodes.ts";
 import { useLab } from "../../../base/store.ts";
 import { Aloud } from "../../../base/ui/aloud.tsx";
 import { cx } from "../../../base/ui/cx.ts";
+import { fitted } from "../../../cluster/labels.ts";
 import { signs } from "./describe.ts";
 import type { DiffScene } from "./diff-scene.ts";
 import styles from "./diff.module.css";
 import { describeKey } from "./key-verdict.ts";
 import { useCompared } from "./key-values.tsx";
-import type { Side } from "./value-box.ts";
+import type { Compared, Side } from "./value-box.ts";
 
 const widthMax = 40;
 const siblingsMax = 3;
@@ -45,7 +46,18 @@ export function KeyCard(props: {
   );
   if (compared === null || key === null) return null;
   const width = Math.min(widthMax, room);
-  const [left, right] = compared.sides as [Side, Side];
+  // A saved picture has no ellipsis of its own, and would hide the part in which two values differ.
+  const all = [compared, before]
+    .flatMap((each) => each?.sides ?? [])
+    .flatMap(({ values }) => values.map(({ whole }) => whole));
+  const shortened = (states: Compared): Compared => ({
+    ...states,
+    sides: states.sides.map((side) => ({
+      ...side,
+      values: side.values.map((value) => ({ ...value, text: fitted(value.whole, width / 2 - 6.5, 1, all) })),
+    })),
+  });
+  const [left, right] = shortened(compared).sides as [Side, Side];
   const numbersOf = (dot: string): string | null =>
     dot === "" ? null : numbersOfVersion(eventLog, { key, dot, at });
   return (
@@ -54,8 +66,8 @@ export function KeyCard(props: {
       style={{ width: `${width}em`, marginLeft: `${clamp(middle - width / 2, 0, room - width)}em` }}
     >
       <p>
-        <b title={key}>{key}</b>
-        <span>{describeKey(box, compared, before)}</span>
+        <b title={key}>{fitted(key, width - 4, 1.1)}</b>
+        <span>{describeKey(box, shortened(compared), before && shortened(before))}</span>
       </p>
       <State side={left} numbersOf={numbersOf} />
       <span className={styles["sign"]}>
@@ -80,11 +92,11 @@ function State({
     <div className={styles["state"]}>
       <NodeDisc node={node} />
       <ul aria-label={`At ${node}`}>
-        {values.slice(more > 1 ? -siblingsMax : 0).map(({ id, whole, tone }) => {
+        {values.slice(more > 1 ? -siblingsMax : 0).map(({ id, whole, text, tone }) => {
           const [{ strong, soft }, numbers] = [colourOf(tone), numbersOf(id)];
           return (
             <li key={id} style={{ color: strong, background: soft }}>
-              <b title={whole}>{whole}</b>
+              <b title={whole}>{text}</b>
               {numbers !== null && <span>{numbers}</span>}
             </li>
           );

@@ -5,6 +5,8 @@ import type { Compared, Side } from "./value-box.ts";
 
 const dotsIn = ({ values }: Side): string => values.map(({ id }) => id).join();
 
+const textsIn = ({ values }: Side): string => listed(values.map(({ text }) => text));
+
 /** True if the digests can differ only by what the values do not show. */
 export const hasEqualVersions = ({ sides: [left, right] }: Compared): boolean =>
   dotsIn(left!) !== "" && dotsIn(left!) === dotsIn(right!);
@@ -14,7 +16,10 @@ export function describeKey(box: TreeNode, compared: Compared, before: Compared 
   const { sides } = compared;
   if (box.verdict === "equal") {
     const changed = before?.sides.filter((side, index) => dotsIn(side) !== dotsIn(sides[index]!)) ?? [];
-    const had = changed.map(({ node, values }) => `${node} had ${listed(values.map(({ text }) => text))}`);
+    const had = changed.map((side) => {
+      const isAlike = textsIn(side) === textsIn(sides[0]!);
+      return `${side.node} had ${isAlike ? "another version" : textsIn(side)}`;
+    });
     return box.tone !== "repaired"
       ? "identical"
       : had.length === 0

@@ -62,6 +62,8 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   const { exchange } = focus;
   const atMoment = hashed?.focus ?? focus;
   const ago = hashed?.isEarlier === true ? `${agoText(model.at - atMoment.at)} ago: ` : "";
+  const isBehind =
+    choice.exchange !== null && choice.exchange === exchange?.id && !shown.isComparing && ago !== "";
   // An empty tree explains nothing. Who enlarges the view gets it all the same, with the comparisons.
   const isEmpty =
     !isLarge &&
@@ -72,10 +74,13 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   const [fact, consequence] = isEmpty ? ["No keys yet.", ""] : scene.sentences;
   const text = (
     <div className={styles["text"]}>
-      <p aria-live={hasActed && model.load?.running !== true ? "polite" : "off"} aria-atomic>
-        <span>{fact}</span> <span>{consequence}</span>
+      <p aria-live={hasActed && !isBehind && model.load?.running !== true ? "polite" : "off"} aria-atomic>
+        <span>{isBehind ? ago + fact : fact}</span> <span>{consequence}</span>
       </p>
-      {shown.canAct && choice.count === null && (
+      {isBehind && (
+        <Button onClick={() => setChoice({ ...noChoice, pair: choice.pair })}>Leave this comparison</Button>
+      )}
+      {shown.canAct && !isBehind && (
         <DifferButton
           shown={shown}
           focus={focus}
@@ -98,7 +103,9 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
           )}
           {!isEmpty && (
             <ClusterVerdict
-              text={ago + describeCluster(atMoment.cluster, isUnderLoad(hashed?.model ?? model))}
+              text={
+                (isBehind ? "" : ago) + describeCluster(atMoment.cluster, isUnderLoad(hashed?.model ?? model))
+              }
               others={hasLists && areListsOpen ? [] : atMoment.others}
             />
           )}
@@ -146,7 +153,10 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
 }
 
 function Legend({ scene: { diff, model, levels, message } }: { readonly scene: DiffScene }) {
-  const down = diff.pair.filter((node) => isDown(model.nodes.get(node)?.status ?? "running"));
+  const down = diff.pair.filter((node) => {
+    const { status = "running", disk } = model.nodes.get(node) ?? {};
+    return isDown(status) && disk !== "wipe";
+  });
   const hasMarks = levels.some(({ treeNodes }) => treeNodes.some((box) => "carriedFrom" in box));
   return (
     <p className={styles["hint"]}>

@@ -6,7 +6,7 @@ import { describeKey } from "../../../../../renderer/kinds/store/merkle/key-verd
 import { comparedIn } from "../../../../../renderer/kinds/store/merkle/value-box.ts";
 import { asKey } from "../../../../../shared/ids.ts";
 import { focusAt } from "../../../../../shared/kinds/store/trace/divergence/focus.ts";
-import type { TreePlace } from "../../../../../shared/kinds/store/trace/divergence/tree-diff.ts";
+import { placeOfKey, type TreePlace } from "../../../../../shared/kinds/store/trace/divergence/tree-diff.ts";
 import { dottedCopiesAt } from "../../../../../shared/kinds/store/trace/replicas/key-history.ts";
 import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../../../shared/trace/state/model.ts";
@@ -93,6 +93,13 @@ it("a repair of the chosen key does not hide a newer difference in another", () 
     exchange: null,
     differingNow: [{ key: "seat" }],
   });
+  const setting = { eventLog, model: modelAt(eventLog, null), canAct: false };
+  const focus = hashedFocusAt(eventLog, setting.model, null, wishes)!;
+  const captions = [null, placeOfKey(focus.differingNow[0]!)].map(
+    (opened) =>
+      (diffSceneOf(focus, setting, { count: 0, opened, hasCaption: true }) as DiffScene).sentences[1],
+  );
+  expect(captions).toEqual(["They agree on this key.", "Comparing 5 hashes finds it."]);
 });
 
 it("finds a key that differs beside its versions", () => {

@@ -124,6 +124,18 @@ describe("the Merkle diff", () => {
     expect(
       await values.or(box).evaluateAll((all) => all.some((each) => each.scrollWidth > each.clientWidth)),
     ).toBe(false);
+    await real.enlarge("merkle");
+    const siblings = view()
+      .getByRole("listitem")
+      .getByTitle(/^reserved for/);
+    await expect
+      .poll(async () => (await siblings.allInnerTexts()).map((text) => text.at(-1)))
+      .toEqual(["1", "2", "3"]);
+    expect(await siblings.evaluateAll((all) => all.some((each) => each.scrollWidth > each.clientWidth))).toBe(
+      false,
+    );
+    await expect.poll(() => judgeScreen(page, [])).toEqual([]);
+    await page.keyboard.press("Escape");
     await real.page.getByRole("button", { name: /^In the cluster, \d+ keys? differ/ }).click();
     await page.getByRole("menuitem", { name: "seat:12A" }).click();
     await panel("cluster").getByText("Replicas of seat:12A").waitFor();
