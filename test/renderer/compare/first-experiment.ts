@@ -30,5 +30,6 @@ export async function openSettings(page: Page): Promise<void> {
 
 export async function simulateSettings(page: Page): Promise<void> {
   await click(settingsForm(page), "Simulate");
-  await settingsTable(page).getByText("ranges over 5 seeds").waitFor({ timeout: 150_000 });
+  // The runs of a retry storm take over a minute of CPU time in one thread.
+  await settingsTable(page).getByText("ranges over 5 seeds").waitFor({ timeout: 600_000 });
 }

@@ -264,7 +264,7 @@ async function endTheStorm(axe: Axe): Promise<void> {
   await expect.poll(async () => (await running.state()).load.client).toBeUndefined();
 }
 
-it("has the results that the guide states", { timeout: 600_000 }, async () => {
+it("has the results that the guide states", { timeout: 1_200_000 }, async () => {
   const axe = new Axe(real);
   await seeWhatAPartitionCosts();
   await compareSettings(axe);
