@@ -2356,7 +2356,7 @@ export interface IntervalFigures extends FaultFigures {
 /** It is plain JSON. */
 export interface Recovery {
   readonly isRecovered: boolean;
-  /** From the end of the fault to the beginning of the last failed request. 0 if none has failed. */
+  /** From the end of the fault, or the beginning of the phase, to the beginning of the last failed request. 0 if none has failed. */
   readonly ms: number;
   /** Failures after a recovery. */
   readonly isolated: number;

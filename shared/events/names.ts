@@ -445,8 +445,8 @@ export const labEvents = {
     expected: boolean,
     startFailure: optional(text),
   },
-  /** The settings of one ordered link changed. Missing settings mean no fault. */
-  link: { from: text, to: text, settings: jsonObject },
+  /** The settings of one ordered link changed. Missing settings mean no fault. `flapping`: it is a turn of a "flap". */
+  link: { from: text, to: text, settings: jsonObject, flapping: mark },
   /** The lab has reset the connections of real servers on a link. A missing end means every node. */
   reset: { from: optional(text), to: optional(text), connections: number },
   /** Real servers lose responses from now on: `times` of them, or until "end-answer-loss" has this `id`. */

@@ -17,7 +17,7 @@ import {
   timeRow,
 } from "./rows.ts";
 import type { RunFigures } from "../../trace/outline/run-figures.ts";
-import { togetherMs } from "../../trace/impact/phases.ts";
+import { togetherMs } from "../../trace/impact/fault-spans.ts";
 import { countAt, groupLabel, groupsOf, type NodeGroup } from "../../trace/impact/groups.ts";
 
 /** Of more faults, those with the most failed requests are listed. */

@@ -183,6 +183,11 @@ export class FaultModel {
     return this.#all;
   }
 
+  /** Those that have not ended, in the order in which they began. */
+  get open(): Interval[] {
+    return [...this.#open.values()].flat().sort((a, b) => a.from - b.from || a.event - b.event);
+  }
+
   intervalsBegunBy(event: number): readonly Interval[] {
     return this.#byEvent.get(event) ?? [];
   }

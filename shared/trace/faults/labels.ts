@@ -105,7 +105,7 @@ export function sidesLabel(partition: ModelPartition): string {
   return sides.join(" | ") + (bridges.length === 0 ? "" : `, bridged by ${nodesLabel(bridges)}`);
 }
 
-function linksLabel(links: readonly string[]): string {
+export function linksLabel(links: readonly string[]): string {
   const { from, to } = endsOf(links.toSorted(naturalOrder)[0] ?? "");
   if (links.length === 1) return `${from} → ${to}`;
   return links.length === 2 && links.includes(`${to}>${from}`) ? `${from} ↔ ${to}` : `${links.length} links`;

@@ -1,5 +1,5 @@
 /**
- * What the clients saw during a span of time: the one computation behind the table of a fault.
+ * What the clients saw during a span of time: the one computation behind the table of phases.
  *
  * It takes plain facts, one for each request, and no events. So it serves a live lab, the index of a long session and a
  * simulated run alike. The outline collects the facts (../outline/facts.ts).
@@ -30,6 +30,8 @@ export interface ClientOutcome {
   readonly isUnknown?: true;
   /** Only for a request of the retrying client. `node` and `state` are those of the first attempt. */
   readonly attempts?: number;
+  /** Only for such a request that was retried: when its first attempt had failed. */
+  readonly retriedAt?: TimeMs;
   readonly witness: Witness;
   /** As in its row of the outline. */
   readonly events: readonly number[];
@@ -41,7 +43,12 @@ interface AnomalyFact {
   readonly at: TimeMs;
 }
 
-export type Fact = ClientOutcome | AnomalyFact;
+/** What the nodes did meanwhile: an election began, or a request queue had this greatest length in the last second. */
+type ClusterFact =
+  | { readonly kind: "election"; readonly at: TimeMs }
+  | { readonly kind: "queue"; readonly at: TimeMs; readonly length: number };
+
+export type Fact = ClientOutcome | AnomalyFact | ClusterFact;
 
 export const isOutcome = (fact: Fact): fact is ClientOutcome => fact.kind === "read" || fact.kind === "write";
 
@@ -91,6 +98,14 @@ function percentilesOf(outcomes: readonly ClientOutcome[]): Percentiles | null {
   return { medianMs: percentile(sorted, 0.5), p99Ms: percentile(sorted, 0.99) };
 }
 
+export const latenciesOf = (outcomes: readonly ClientOutcome[]): Pick<Figures, "reads" | "writes"> => ({
+  reads: percentilesOf(outcomes.filter(({ isOk, kind }) => isOk && kind === "read")),
+  writes: percentilesOf(outcomes.filter(({ isOk, kind }) => isOk && kind === "write")),
+});
+
+export const weakestWitness = (outcomes: readonly ClientOutcome[]): Witness =>
+  outcomes.find(({ witness }) => witness !== "client")?.witness ?? "client";
+
 const latest = (times: readonly TimeMs[]): TimeMs => times.reduce((a, b) => Math.max(a, b));
 
 function longestGapMs(outcomes: readonly ClientOutcome[], to: TimeMs): number {
@@ -122,7 +137,7 @@ function longestStallMs(outcomes: readonly ClientOutcome[], to: TimeMs): number 
   return busy.reduce((longest, group) => Math.max(longest, longestGapMs(group, to)), 0);
 }
 
-const countOf = (outcomes: readonly ClientOutcome[]): RequestCount => ({
+export const countOf = (outcomes: readonly ClientOutcome[]): RequestCount => ({
   requests: outcomes.length,
   failed: outcomes.filter(({ isOk }) => !isOk).length,
   unknown: outcomes.filter(({ isUnknown }) => isUnknown).length,
@@ -158,12 +173,11 @@ export function figuresOf(facts: readonly Fact[], { from, to }: TimeSpan): Figur
     ...(failures !== null && { failures }),
     byNode: countByNode(outcomes),
     byState: grouped(outcomes, ({ state }) => state ?? "running", countByNode),
-    reads: percentilesOf(outcomes.filter(({ isOk, kind }) => isOk && kind === "read")),
-    writes: percentilesOf(outcomes.filter(({ isOk, kind }) => isOk && kind === "write")),
+    ...latenciesOf(outcomes),
     longestGapMs: outcomes.length === 0 ? null : longestGapMs(outcomes, to),
     longestStallMs: outcomes.length === 0 ? null : longestStallMs(outcomes, to),
     lastFailedAt: lastFailed !== undefined && lastFailed.endedAt < to ? lastFailed.at : null,
     anomalies: { "stale read": count("stale read"), conflict: count("conflict"), loss: count("loss") },
-    witness: outcomes.find(({ witness }) => witness !== "client")?.witness ?? "client",
+    witness: weakestWitness(outcomes),
   };
 }

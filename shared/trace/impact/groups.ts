@@ -3,7 +3,7 @@ import { naturalOrder } from "../event-log.ts";
 import { nodesLabel } from "../faults/labels.ts";
 import type { ProcessState } from "../faults/lifetimes.ts";
 import type { Figures, RequestCount } from "./figures.ts";
-import type { FaultPeriod } from "./phases.ts";
+import type { FaultPeriod } from "./fault-spans.ts";
 
 export interface NodeGroup {
   readonly state: ProcessState;

@@ -1,110 +1,245 @@
-/** The phases of a fault: the spans before, during and after it, which its table compares. */
+/**
+ * The phases of a session. A phase is a time in which nothing was changed: no fault began or ended, and nobody changed
+ * the load, client, capacity, speed, zone latency, membership or leader. The outline finds their beginnings
+ * (../outline/changes.ts), ./phase-figures.ts measures them, and ./phase-table.ts words them.
+ *
+ * A request belongs to the phase in which it was sent. Nothing in a phase depends on what comes after the change that
+ * ends it, apart from the outcomes of its own requests.
+ */
 import type { TimeMs } from "../../ids.ts";
 import type { TimeSpan } from "../search/subject.ts";
-import type { Figures } from "./figures.ts";
-import type { Recovery } from "./recovery.ts";
+import type { PhaseFigures, PhaseTally, Side } from "./phase-figures.ts";
+import { type Recovery, recoveryAfter } from "./recovery.ts";
 
-/** "Before" and "after" are at most so long. */
-const asideMsMax = 60_000;
-/** Faults that begin or end within this time of each other do so together, like the kills of several nodes. */
+/** Changes within this time of a first one count with it, like the kills of several nodes. */
 export const togetherMs = 500;
 
-/** Of such a fault, like the kill of a restart, the clients see mostly what follows. */
-export const isOverAtOnce = ({ from, to }: TimeSpan): boolean => to - from < togetherMs;
+export const settingKinds = [
+  "load",
+  "client",
+  "capacity",
+  "speed",
+  "zone-latency",
+  "membership",
+  "leader",
+] as const;
+export type SettingKind = (typeof settingKinds)[number];
 
-/** `to` is Infinity while the fault lasts. */
-export interface FaultPeriod extends TimeSpan {
-  readonly title: string;
-  /** The groups of nodes that it sets apart: the sides of a partition, or the node that it hits. */
-  readonly sides: readonly (readonly string[])[];
-  /** The zone of each node at its beginning. Absent without zones. */
-  readonly zones?: Readonly<Record<string, string>>;
-}
+/** What somebody can change apart from faults, each in a few words: "load 30/s", "no capacity limit". */
+export type Settings = { readonly [Kind in SettingKind]?: string };
 
-export interface Phases {
-  readonly before: TimeSpan;
-  readonly during: TimeSpan;
-  readonly after: TimeSpan | null;
-  /** The titles of the faults that overlap it. */
-  readonly alongside: readonly string[];
-}
+export type ChangeKind = "fault" | "fault-end" | "load-stop" | "capacity-off" | SettingKind;
+
+const ends: Readonly<Record<ChangeKind, string>> = {
+  fault: "the next fault began",
+  "fault-end": "the next fault ended",
+  load: "the load was changed",
+  "load-stop": "the load was stopped",
+  client: "the client was changed",
+  capacity: "the capacity was changed",
+  "capacity-off": "the limit was removed",
+  speed: "the speed was changed",
+  "zone-latency": "the zone latency was changed",
+  membership: "the membership was changed",
+  leader: "the leader was moved",
+};
+
+/** "when the limit was removed". */
+export const describeEnd = (change: ChangeKind): string => `when ${ends[change]}`;
 
 /** It is plain JSON. */
-export interface FaultImpact extends Pick<FaultPeriod, "sides" | "zones">, Pick<Phases, "alongside"> {
-  readonly before: Figures;
-  readonly during: Figures;
-  /** Both are null while the fault lasts. */
-  readonly after: Figures | null;
-  readonly endedAt: TimeMs | null;
-  /** The lengths of "before" and "after", where an overlapping fault has cut them very short. */
-  readonly shortMs?: { readonly before?: number; readonly after?: number };
-  /** The nodes that did not run throughout the time of its headline. */
+export interface Phase {
+  /** What is in force: "normal", "eu-c and node-1 down", "load 30/s". */
+  readonly name: string;
+  /** On the clock of the events. `to` is null for the last phase. */
+  readonly from: TimeMs;
+  readonly to: TimeMs | null;
+  /** Since the session began. */
+  readonly startMs: number;
+  readonly faults: readonly string[];
+  /** The settings that differ from those with which the requests, or the lab's load, began. */
+  readonly changed: Settings;
+  /** The kinds of the changes that began it, and of the first change of the next phase. */
+  readonly begunBy: readonly ChangeKind[];
+  readonly endedBy: ChangeKind | null;
+  /** Null if a very long recording has more requests since then than its index keeps. */
+  readonly figures: PhaseFigures | null;
+  /** The members that did not run when it began. */
   readonly unavailable: readonly string[];
-  /** Absent while it or an overlapping fault lasts, and where the requests do not tell. */
+  /** It adds a fault to a cluster whose requests were failing already. */
+  readonly isAlreadyFailing?: true;
+  /** Only after a fault has ended, or after a failing phase. Absent where the requests do not tell. */
   readonly recovery?: Recovery;
+  /** It ran in slow motion. */
+  readonly isSlow?: true;
   /** The recording of a joined cluster lacks events of this time. */
-  readonly hasGap?: boolean;
-  /** It was over at once, like a wiped disk or the kill of a restart. */
-  readonly isBrief?: boolean;
-  /** Each read was judged, so the table says so when none was stale. */
-  readonly findsStaleReads?: boolean;
-  /** The time that all three cover. It has no end while the fault lasts. */
-  readonly span: { readonly from: TimeMs; readonly to: TimeMs | null };
+  readonly hasGap?: true;
 }
 
-/** The first to begin and the last to end of faults that overlap, directly or through others. */
-export interface Outage {
-  readonly first: FaultPeriod;
-  readonly last: FaultPeriod;
+/** The faults in force. */
+export interface Broken {
+  /** One for each broken link, process, disk, clock and rule. */
+  readonly keys: readonly string[];
+  readonly labels: readonly string[];
+  /** The groups of nodes that they set apart. */
+  readonly sides: readonly Side[];
+  readonly unavailable: readonly string[];
 }
 
-/** `all` must be in the order of their beginning. */
-export function outagesOf(all: readonly FaultPeriod[]): Map<FaultPeriod, Outage> {
-  let outage: { first: FaultPeriod; last: FaultPeriod } | undefined;
-  return new Map(
-    all.map((period) => {
-      if (outage === undefined || !areOverlapping(outage.last, period))
-        outage = { first: period, last: period };
-      else if (period.to > outage.last.to) outage.last = period;
-      return [period, outage];
+export interface Change {
+  readonly kind: ChangeKind;
+  readonly event: number;
+  /** The id of its row in the outline, if it has one. */
+  readonly row?: string;
+  /** Of its row, or of the row that it would get. */
+  readonly title?: string;
+}
+
+/** The beginning of a phase, and what is in force after its changes. */
+export interface PhaseStart {
+  readonly from: TimeMs;
+  /** Empty at the beginning of the session. */
+  readonly changes: readonly Change[];
+  readonly broken: Broken;
+  readonly settings: Settings;
+  readonly members: readonly string[];
+  readonly isLoaded: boolean;
+  readonly isLimited: boolean;
+  readonly isSlow: boolean;
+}
+
+export interface Tallied {
+  readonly start: PhaseStart;
+  readonly span: TimeSpan;
+  /** Null if its requests are forgotten. */
+  readonly tally: PhaseTally | null;
+  readonly hasGap: boolean;
+}
+
+/** A phase without the figures that only its table needs. The rows of the outline are worded from it. */
+export interface JudgedPhase extends Tallied {
+  readonly phase: Omit<Phase, "figures">;
+  readonly wasFailing: boolean;
+}
+
+/** Fewer successes do not show that a failing cluster works again. */
+const successesMin = 10;
+
+const differences = (settings: Settings, usual: Settings): Settings =>
+  Object.fromEntries(
+    settingKinds.flatMap((kind) => {
+      const words = settings[kind];
+      return words === undefined || words === usual[kind] ? [] : [[kind, words]];
     }),
   );
+
+const namedMax = 3;
+
+/** A client has many settings, of which usually one is changed. */
+function describeChanged(changed: Settings, usual: Settings): string[] {
+  const parts = changed.client?.split(", ");
+  const own = parts?.filter((part) => usual.client?.split(", ").includes(part) !== true) ?? [];
+  return Object.values({ ...changed, ...(own.length > 0 && { client: own.join(", ") }) });
 }
 
-function areOverlapping(a: TimeSpan, b: TimeSpan): boolean {
-  const reachMs = isOverAtOnce(a) || isOverAtOnce(b) ? togetherMs : 0;
-  return b.from < a.to + reachMs && a.from - reachMs < b.to;
+/** A fault that is over within half a second, or that does not last, is not in force. It is named all the same. */
+function nameOf(start: PhaseStart, settings: readonly string[], addsFault: boolean): string {
+  const { labels } = start.broken;
+  const faults =
+    labels.length > namedMax
+      ? [...labels.slice(0, namedMax - 1), `${labels.length - namedMax + 1} more faults`]
+      : labels;
+  const name = [...faults, ...settings].join("; ") || "normal";
+  const brief = addsFault ? undefined : start.changes.find(({ kind }) => kind === "fault")?.title;
+  return brief === undefined ? name : `${name}, after “${brief}”`;
 }
 
-const shortMsMax = 5_000;
+/** The change that ends it only takes something away, so it has not made a request fail. */
+export const endsWithRelief = ({ endedBy }: Pick<Phase, "endedBy">): boolean =>
+  endedBy === "fault-end" || endedBy === "load-stop";
 
-/** Null unless an overlapping fault leaves so little time before or after that the figures may mislead. */
-export function shortPhasesOf({ before, after, alongside }: Phases): FaultImpact["shortMs"] | null {
-  const lengths = Object.entries({ before, after }).flatMap(([name, span]) =>
-    span !== null && span.to - span.from < shortMsMax ? [[name, span.to - span.from] as const] : [],
+/** Whether requests failed through what was in force in it, and not just because the next change met them. */
+export const hasOwnFailures = (phase: Pick<Phase, "endedBy">, tally: PhaseTally): boolean =>
+  tally.failed > tally.failedLater || tally.isFailing || (tally.failed > 0 && endsWithRelief(phase));
+
+/**
+ * The phases from the first one with a request on. `all` are those of the whole session. `capacityDuring` gives the
+ * requests a second that the nodes admit together.
+ */
+export function judgePhases(
+  all: readonly Tallied[],
+  capacityDuring: (span: TimeSpan) => number | null,
+): JudgedPhase[] {
+  const first = all.findIndex(({ tally }) => tally?.requests !== 0);
+  if (first === -1) return [];
+  let usual = all[first]!.start;
+  let isFailing = false;
+  return all.slice(first).map((each, index) => {
+    const { start, span, tally, hasGap } = each;
+    const [before, next] = [all[first + index - 1]?.start.broken.keys ?? [], all[first + index + 1]];
+    if (start.isLoaded && !usual.isLoaded) usual = start;
+    const { keys, labels, unavailable } = start.broken;
+    const begunBy = [...new Set(start.changes.map(({ kind }) => kind))];
+    const [wasFailing, addsFault] = [isFailing, keys.some((key) => !before.includes(key))];
+    isFailing =
+      tally !== null &&
+      (tally.isFailing || (wasFailing && tally.failed > 0 && tally.requests - tally.failed < successesMin));
+    const isAftermath =
+      !addsFault &&
+      (begunBy.includes("fault-end") || (keys.length === 0 && (wasFailing || begunBy.includes("fault"))));
+    const recovery =
+      isAftermath && tally !== null && !hasGap ? recoveryAfter(tally, span.from, capacityDuring) : null;
+    const changed = differences(start.settings, usual.settings);
+    const phase: JudgedPhase["phase"] = {
+      name: nameOf(start, describeChanged(changed, usual.settings), addsFault),
+      from: span.from,
+      to: next === undefined ? null : span.to,
+      startMs: span.from - all[0]!.span.from,
+      faults: labels,
+      changed,
+      begunBy,
+      endedBy: next?.start.changes[0]!.kind ?? null,
+      unavailable,
+      ...(wasFailing && (addsFault || begunBy.includes("fault")) && { isAlreadyFailing: true }),
+      ...(recovery !== null && { recovery }),
+      ...(start.isSlow && { isSlow: true }),
+      ...(hasGap && { hasGap }),
+    };
+    return { ...each, phase, wasFailing };
+  });
+}
+
+const isEventful = ({ figures }: Phase): boolean =>
+  figures === null || figures.requests > 0 || Object.values(figures.anomalies).some((count) => count > 0);
+
+/**
+ * Those with requests or anomalies. Each run ends by removing its limit, so that change is not named unless requests
+ * have followed it.
+ */
+export function eventfulOf(phases: readonly Phase[]): Phase[] {
+  const last = phases.findLast(({ figures }) => figures?.requests !== 0);
+  return phases
+    .filter(isEventful)
+    .map((phase) =>
+      phase === last && phase.endedBy === "capacity-off" ? { ...phase, endedBy: null } : phase,
+    );
+}
+
+/** Orders phases by how bad they were. Lost writes come before all failures. */
+export function harmOf({ figures, recovery }: Phase): number {
+  if (figures === null) return 0;
+  const { failed, anomalies } = figures;
+  const isGrave = anomalies.loss > 0 || recovery?.isRecovered === false;
+  return (isGrave ? 1e9 : 0) + failed + (anomalies["stale read"] + anomalies.conflict) / 1e6;
+}
+
+/** For an export: at most `max`, in their order. The first is the baseline and stays, and the others are the worst. */
+export function worstOf<Each>(all: readonly Each[], max: number, harm: (each: Each) => number): Each[] {
+  const worst = new Set(
+    all
+      .slice(1)
+      .sort((a, b) => harm(b) - harm(a))
+      .slice(0, max - 1),
   );
-  return alongside.length === 0 || lengths.length === 0 ? null : Object.fromEntries(lengths);
-}
-
-/** "Before" and "after" reach to where another fault begins or ends, so that neither mixes two conditions. */
-export function phasesOf(fault: FaultPeriod, all: readonly FaultPeriod[]): Phases {
-  const { from, to } = fault;
-  const alongside = new Set<string>();
-  let [first, last] = [from - asideMsMax, to + asideMsMax];
-  for (const other of all) {
-    if (other === fault) continue;
-    const overlaps = areOverlapping(fault, other);
-    if (overlaps) alongside.add(other.title);
-    const marginMs = overlaps ? togetherMs : 0;
-    for (const at of [other.from, other.to]) {
-      if (at <= from - marginMs) first = Math.max(first, at);
-      if (at >= to + marginMs) last = Math.min(last, at);
-    }
-  }
-  return {
-    before: { from: first, to: from },
-    during: { from, to },
-    after: to === Infinity ? null : { from: to, to: last },
-    alongside: [...alongside],
-  };
+  return all.filter((each, index) => index === 0 || worst.has(each));
 }

@@ -1,6 +1,5 @@
 /**
- * Whether and when the clients' requests stopped failing after a fault. It is measured from the end of the last fault
- * that overlaps it.
+ * Whether and when the clients' requests stopped failing. It is measured within one phase, from its beginning.
  *
  * A failure is isolated if the 20 requests before it succeeded. Such a failure does not prolong a recovery, or one slow
  * flush would. A cluster has not recovered if a quarter of the last 20 requests to end have failed. They are taken by
@@ -14,6 +13,7 @@ interface Outcome {
   readonly at: TimeMs;
   readonly endedAt: TimeMs;
   readonly isOk: boolean;
+  readonly retriedAt?: TimeMs;
 }
 
 /** The part of `Figures` that a recovery is judged by. */
@@ -60,10 +60,34 @@ export function failureCourseOf(all: readonly Outcome[], to: TimeMs): FailureCou
   };
 }
 
+/** A retry that began so shortly before a change may have failed through that change. */
+const retryMs = 500;
+
+/**
+ * A client with retries gives up long after a cluster has collapsed, and perhaps only in the next phase. So failures also
+ * persist if a quarter of the latest requests were being retried well before the span ended, and never succeeded.
+ */
+export function withStuck(
+  course: FailureCourse | null,
+  outcomes: readonly Outcome[],
+  to: TimeMs,
+): FailureCourse | null {
+  if (course === null || to === Infinity) return course;
+  const stuck = outcomes
+    .filter(({ isOk, endedAt, retriedAt = to }) => !isOk && endedAt >= to && retriedAt < to - retryMs)
+    .sort((a, b) => a.at - b.at);
+  if (stuck.length < persistingMin) return course;
+  const [from, until] = [stuck[0]!.at, Math.max(stuck.at(-1)!.at, course.until ?? -Infinity)];
+  const meanwhile = outcomes.filter(({ at }) => from <= at && at <= until);
+  if (stuck.length * streak < meanwhile.length * persistingMin) return course;
+  const later = outcomes.filter(({ at }) => at > until);
+  return { until, later: { requests: later.length, failed: 0 }, persists: true };
+}
+
 /** It is plain JSON. */
 export interface Recovery {
   readonly isRecovered: boolean;
-  /** From the end of the fault to the beginning of the last failed request. 0 if none has failed. */
+  /** From the end of the fault, or the beginning of the phase, to the beginning of the last failed request. 0 if none has failed. */
   readonly ms: number;
   /** Failures after a recovery. */
   readonly isolated: number;
@@ -90,10 +114,20 @@ export function recoveryOf({
   endedAt,
   capacityDuring,
 }: RecoveryFacts): Recovery | null {
+  if (before.failed >= Math.max(persistingMin, baselineShareMax * before.requests)) return null;
+  if (during.failed === 0 && after.failures?.until == null) return null;
+  return recoveryAfter(after, endedAt, capacityDuring);
+}
+
+/** `after` are the requests from `endedAt` on. Null if they do not tell. */
+export function recoveryAfter(
+  after: Figures,
+  endedAt: TimeMs,
+  capacityDuring: RecoveryFacts["capacityDuring"],
+): Recovery | null {
   const { requests, attempts = requests, failures, witness } = after;
   const { until = null, later = { requests, failed: 0 }, persists = false } = failures ?? {};
-  if (before.failed >= Math.max(persistingMin, baselineShareMax * before.requests)) return null;
-  if (witness !== "client" || (during.failed === 0 && until === null)) return null;
+  if (witness !== "client") return null;
   const ms = until === null ? 0 : until - endedAt;
   if (!persists)
     return later.requests < successesMin ? null : { isRecovered: true, ms, isolated: later.failed };

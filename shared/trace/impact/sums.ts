@@ -9,6 +9,7 @@ import type { TimeMs } from "../../ids.ts";
 import type { Condition } from "../conditions.ts";
 import type { TimeSpan } from "../search/subject.ts";
 import type { ClientOutcome, RequestCount, Witness } from "./figures.ts";
+import type { Phase } from "./phases.ts";
 
 const columnsMax = 80;
 /** Of more requests, those that would cover each other share the mark of the slowest. */
@@ -75,6 +76,8 @@ export interface SessionChart {
   /** Present if the session has had a configured client or a capacity. */
   readonly throughput?: ThroughputSums;
   readonly faults: readonly ChartFault[];
+  /** From the first one with a request on, without gaps. */
+  readonly phases: readonly Phase[];
   readonly conditions: readonly Condition[];
   readonly witnesses: readonly Witness[];
 }

@@ -6,7 +6,7 @@ import { capitalised, counted, withCommas } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
 import { nodesLabel } from "../faults/labels.ts";
 import type { Figures, RequestCount } from "./figures.ts";
-import type { FaultImpact } from "./phases.ts";
+import type { FaultImpact } from "./fault-spans.ts";
 import { describeRecovery, describeRetryShare } from "./recovery.ts";
 import { countAt, groupLabel, groupsOf, type NodeGroup } from "./groups.ts";
 
@@ -28,10 +28,10 @@ export interface ImpactTable {
   readonly notes: readonly string[];
 }
 
-const none = "–";
+export const noFigure = "–";
 
 function describeShare({ requests, failed }: Omit<RequestCount, "unknown">): string {
-  if (requests < percentFrom) return requests === 0 ? none : `${failed} of ${requests}`;
+  if (requests < percentFrom) return requests === 0 ? noFigure : `${failed} of ${requests}`;
   return describePercent({ requests, failed });
 }
 
@@ -43,7 +43,7 @@ export function describePercent({ requests, failed }: Omit<RequestCount, "unknow
 
 /** A simulated node's events leave out the way to its client, so fractions of a millisecond would say too much. */
 export function describeMs(ms: number | null | undefined): string {
-  if (ms == null) return none;
+  if (ms == null) return noFigure;
   return ms < 1 ? "< 1 ms" : duration(Math.round(ms));
 }
 
@@ -56,7 +56,7 @@ export const anomalyLabels = [
 const describeUnknown = ({ unknown }: RequestCount): string => withCommas(unknown);
 
 export const describeAttempts = ({ requests, attempts = requests }: Figures): string =>
-  requests === 0 ? none : (attempts / requests).toFixed(1);
+  requests === 0 ? noFigure : (attempts / requests).toFixed(1);
 
 /** Most anomalies have a row only if one was found, because not every kind of node is searched for them. */
 function rowsOf(

@@ -17,6 +17,7 @@ const settledMs = 30_000;
 
 /** The ids of the facts that have changed in one second, the latest first. So any change makes it another object. */
 interface Changes {
+  readonly second: number;
   readonly id: string;
   readonly earlier: Changes | undefined;
 }
@@ -33,6 +34,8 @@ export const staleId = (request: string): string => `stale-${request}`;
 export class Facts {
   /** The spans whose figures are kept when their facts are forgotten. */
   spansToKeep: () => readonly TimeSpan[] = () => [];
+  /** Is called while the facts are still there. `isDue`: a span is about to lose some, and will get no more. */
+  beforeForgetting: (isDue: (span: TimeSpan) => boolean) => void = () => undefined;
   readonly #factsMax: number;
   readonly #kept: Table<string, Figures>;
   readonly #facts: Table<string, Fact>;
@@ -40,6 +43,8 @@ export class Facts {
   readonly #keptFrom: Cell<TimeMs>;
   readonly #lastSecond: Cell<number>;
   readonly #computed = new WeakMap<TimeSpan, { seconds: readonly Changes[]; figures: Figures }>();
+  readonly #listed = new WeakMap<TimeSpan, { seconds: readonly Changes[]; facts: readonly Fact[] }>();
+  readonly #ofSecond = new WeakMap<Changes, readonly Fact[]>();
   readonly #origin: TimeMs;
   readonly #forgotten: Cell<Summed | null>;
 
@@ -94,6 +99,34 @@ export class Facts {
     return figures;
   }
 
+  /** In the order of time. Null if a part of the span is forgotten. For the same object `span`, the same array until a change. */
+  within(span: TimeSpan): readonly Fact[] | null {
+    if (span.from < this.#keptFrom.value) return null;
+    const [seconds, known] = [this.#secondsIn(span), this.#listed.get(span)];
+    if (known !== undefined && areSame(known.seconds, seconds)) return known.facts;
+    const facts: Fact[] = [];
+    for (const second of seconds)
+      for (const fact of this.#factsOf(second))
+        if (span.from <= fact.at && fact.at < span.to) facts.push(fact);
+    this.#listed.set(span, { seconds, facts });
+    return facts;
+  }
+
+  /** A fact that was corrected may have moved to another second. */
+  #factsOf(latest: Changes): readonly Fact[] {
+    const known = this.#ofSecond.get(latest);
+    if (known !== undefined) return known;
+    const ids = new Set<string>();
+    for (let each: Changes | undefined = latest; each !== undefined; each = each.earlier) ids.add(each.id);
+    const facts = [...ids]
+      .flatMap((id) => this.#facts.get(id) ?? [])
+      .filter(({ at }) => secondOf(at) === latest.second)
+      .sort((a, b) => a.at - b.at);
+    if (latest.earlier !== undefined) this.#ofSecond.delete(latest.earlier);
+    this.#ofSecond.set(latest, facts);
+    return facts;
+  }
+
   /** All requests of a session that ends at this time, the forgotten ones too. */
   summed(end: TimeMs): Summed {
     return this.#withForgotten(this.all.filter(isOutcome), end);
@@ -115,13 +148,13 @@ export class Facts {
     const seconds =
       last - first < all.size
         ? Array.from({ length: last - first + 1 }, (_, index) => first + index)
-        : [...all.keys()].filter((second) => first <= second && second <= last);
+        : [...all.keys()].filter((second) => first <= second && second <= last).sort((a, b) => a - b);
     return seconds.flatMap((second) => all.get(second) ?? []);
   }
 
   #note(id: string, { at }: Fact): void {
     const second = secondOf(at);
-    this.#seconds.set(second, { id, earlier: this.#seconds.get(second) });
+    this.#seconds.set(second, { second, id, earlier: this.#seconds.get(second) });
     if (second > this.#lastSecond.value) this.#lastSecond.value = second;
   }
 
@@ -129,6 +162,9 @@ export class Facts {
   #forgetOldest(): void {
     const last = secondOf(
       new Float64Array(this.all.map(({ at }) => at)).sort()[Math.floor(this.#factsMax / 10)]!,
+    );
+    this.beforeForgetting(
+      ({ from, to }) => secondOf(from) <= last && secondOf(to + settledMs) < this.#lastSecond.value,
     );
     const spans = new Map(this.spansToKeep().map((span) => [nameOf(span), span]));
     this.#kept.deleteIf((_, name) => !spans.has(name));

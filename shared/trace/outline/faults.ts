@@ -15,6 +15,7 @@ import { hasEndedProcess } from "../faults/same-command.ts";
 import { justBefore } from "../search/subject.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import { type Act, actOf, inScenario, isRecovery, linksTitle, powerCutAct } from "./acts.ts";
+import type { Changes } from "./changes.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 import type { Loads } from "./loads.ts";
 import { reaching, rowOf, type Rows } from "./rows.ts";
@@ -72,6 +73,7 @@ export class Faults {
   readonly #rows: Rows;
   readonly #loads: Loads;
   readonly #impacts: Impacts;
+  readonly #changes: Changes;
   readonly #stream: FaultStream;
   /** By row, while its fault is active. */
   readonly #active: Table<string, Followed>;
@@ -102,11 +104,13 @@ export class Faults {
     rows: Rows,
     loads: Loads,
     impacts: Impacts,
+    changes: Changes,
     stream: FaultStream,
     first: RecordedEvent,
   ) {
     this.#stream = stream;
     this.#impacts = impacts;
+    this.#changes = changes;
     this.#first = first.at;
     this.#actMs = actMs[fieldOf(first, "simulated") ? "simulated" : "real"];
     this.#rows = rows;
@@ -187,6 +191,7 @@ export class Faults {
 
   /** Closes the rows whose intervals have ended. Call it after each event that changes the model. */
   followModel(event: RecordedEvent): void {
+    this.#changes.followModel(event);
     for (const [id, { events }] of this.#active.all) {
       const intervals = events.flatMap((each) => this.#stream.model.intervalsBegunBy(each));
       const to = Math.max(...intervals.map((each) => faultEndOf(each) ?? Infinity));
@@ -214,6 +219,7 @@ export class Faults {
     const listed = ofZone ?? this.#joined(event, act) ?? this.#listed(event, act);
     const { id } = (this.#latest.value = listed);
     if (isLab(listed.events[0]!, "heal")) this.#nameHeal(id);
+    this.#changes.takeAct(event, act, id, this.#rows.titleOf(id) ?? act.title);
     if (act.kind === "fault" && (act.begins ?? act.ends) === undefined && listed.events.length === 1) {
       this.#impacts.begin(id, event, act.title, event.at);
     }

@@ -16,6 +16,9 @@ import { endsSpan, failureOf } from "../imported/imported.ts";
 import { isMisbehaviour } from "../misbehaviour.ts";
 import { detailOf } from "../../events/typed.ts";
 import { writtenText } from "../imported/written.ts";
+import { Changes } from "./changes.ts";
+import { Phases } from "./phases.ts";
+import type { Phase } from "../impact/phases.ts";
 import { Faults } from "./faults.ts";
 import { Findings } from "./findings.ts";
 import { Journal } from "./journal.ts";
@@ -70,6 +73,7 @@ export class OutlineFold {
   readonly #span: { readonly from: TimeMs; to: TimeMs };
   readonly #conditionEvents: RecordedEvent[] = [];
   readonly #impacts: Impacts;
+  readonly #phases: Phases;
   readonly #second = this.#journal.cell(Number.NEGATIVE_INFINITY);
   readonly #parts: Parts;
   readonly #watchers: readonly Watcher[];
@@ -98,9 +102,11 @@ export class OutlineFold {
     const loads = new Loads(journal, rows, kind, cluster, hand);
     const stream = new FaultStream(journal);
     const requests = new Requests(journal, rows, loads, kind, hand, this.facts, stream);
-    const throughput = (this.#throughput = new Throughput(journal, stream, first.at));
+    const throughput = (this.#throughput = new Throughput(journal, stream, this.facts, first.at));
+    const changes = new Changes(journal, stream, first);
+    this.#phases = new Phases(journal, changes, this.facts, throughput, kind.findsStaleReads === true);
     this.#impacts = new Impacts(journal, rows, this.facts, stream, throughput, kind.findsStaleReads === true);
-    const faults = new Faults(journal, rows, loads, this.#impacts, stream, first);
+    const faults = new Faults(journal, rows, loads, this.#impacts, changes, stream, first);
     this.#parts = {
       cluster,
       journal,
@@ -109,6 +115,8 @@ export class OutlineFold {
       stream,
       requests,
       faults,
+      changes,
+      facts: this.facts,
       findings: new Findings(journal, rows, this.facts),
     };
     this.#handRows = new HandRows(this.#parts);
@@ -118,6 +126,7 @@ export class OutlineFold {
       requests,
       this.#retried,
       throughput,
+      this.#phases,
       faults,
       this.#handRows,
       reportWatcher(this.#parts),
@@ -172,6 +181,12 @@ export class OutlineFold {
     return this.#revisions;
   }
 
+  /** From the first one with a request on. */
+  phases(): Phase[] {
+    this.#catchUp();
+    return this.#phases.all;
+  }
+
   /** The chart of requests. It is summed anew with each call. */
   chart(): SessionChart {
     this.#catchUp();
@@ -182,6 +197,7 @@ export class OutlineFold {
       ...(throughput && { throughput }),
       span: { ...this.#span },
       faults: this.#impacts.charted,
+      phases: this.#phases.all,
       conditions: conditionsOf(this.#conditionEvents.sort(timeOrder)),
     };
   }

@@ -11,7 +11,7 @@ import {
   type Phases,
   phasesOf,
   shortPhasesOf,
-} from "../impact/phases.ts";
+} from "../impact/fault-spans.ts";
 import { type Recovery, recoveryOf } from "../impact/recovery.ts";
 import type { Throughput } from "./throughput.ts";
 import type { ChartFault } from "../impact/sums.ts";

@@ -1,6 +1,8 @@
 /** What one kind of node brings to the outline. ../../kinds/outliners.ts picks the session's. */
 import type { TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../events/event.ts";
+import type { Changes } from "./changes.ts";
+import type { Facts } from "./facts.ts";
 import type { Faults } from "./faults.ts";
 import type { Findings } from "./findings.ts";
 import type { Journal } from "./journal.ts";
@@ -20,6 +22,8 @@ export interface Parts {
   readonly faults: Faults;
   readonly stream: FaultStream;
   readonly findings: Findings;
+  readonly changes: Changes;
+  readonly facts: Facts;
 }
 
 /** Takes events in the order of time, and keeps all its state in the journal. */

@@ -6,6 +6,7 @@ import { OutlineFold } from "./fold.ts";
 import { Revisions } from "./revisions.ts";
 import { emptyOutline, type Outline } from "./types.ts";
 import type { Fact } from "../impact/figures.ts";
+import type { Phase } from "../impact/phases.ts";
 import type { SessionChart } from "../impact/sums.ts";
 
 const followerOf = oncePer((eventLog: EventLog) => {
@@ -32,6 +33,9 @@ export const outlineOf = (eventLog: EventLog): Outline =>
 
 export const chartOf = (eventLog: EventLog): SessionChart | null =>
   eventLog.size === 0 ? null : followerOf(eventLog)().chart();
+
+export const phasesIn = (eventLog: EventLog): Phase[] =>
+  eventLog.size === 0 ? [] : followerOf(eventLog)().phases();
 
 /** The outcomes of its requests and its anomalies, also those that the outline does not list. */
 export function factsOf(eventLog: EventLog): Fact[] {

@@ -100,6 +100,7 @@ export class RetriedRequests implements Watcher {
         isOk,
         ...(!isOk && attempts.some(({ isUnknown }) => isUnknown) && { isUnknown: true }),
         attempts: attempts.length,
+        ...(attempts.length > 1 && { retriedAt: to }),
         witness: requests.isExcerpt ? "part" : "client",
         events,
       },

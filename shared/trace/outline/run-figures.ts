@@ -1,7 +1,7 @@
 /** What the clients of a whole run saw, in all and during each fault. A table sets these of several runs side by side. */
 import type { RecordedEvent } from "../../events/event.ts";
 import { type Figures, figuresOf } from "../impact/figures.ts";
-import { type FaultPeriod, type Phases, phasesOf } from "../impact/phases.ts";
+import { type FaultPeriod, type Phases, phasesOf } from "../impact/fault-spans.ts";
 import type { Recovery } from "../impact/recovery.ts";
 import { OutlineFold } from "./fold.ts";
 

@@ -8,7 +8,8 @@ import type { TimeMs } from "../../ids.ts";
 import { capacityIn } from "../../overload/capacity.ts";
 import { attemptsOf } from "../clients/attempts.ts";
 import type { RequestSums, ThroughputColumn, ThroughputSums } from "../impact/sums.ts";
-import type { TimeSpan } from "../search/subject.ts";
+import { justBefore, type TimeSpan } from "../search/subject.ts";
+import type { Facts } from "./facts.ts";
 import type { FaultStream } from "./fault-stream.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 
@@ -28,6 +29,7 @@ const joined = (a: Column, b: Column = empty): Column => ({
 export class Throughput {
   readonly #origin: TimeMs;
   readonly #stream: FaultStream;
+  readonly #facts: Facts;
   readonly #width: Cell<number>;
   readonly #columns: Table<number, Column>;
   /** Each node's rate from then on. Null while there is no limit. */
@@ -35,7 +37,8 @@ export class Throughput {
   readonly #addedAt: Table<string, TimeMs>;
   readonly #hasClient: Cell<boolean>;
 
-  constructor(journal: Journal, stream: FaultStream, origin: TimeMs) {
+  constructor(journal: Journal, stream: FaultStream, facts: Facts, origin: TimeMs) {
+    this.#facts = facts;
     this.#origin = origin;
     this.#stream = stream;
     this.#width = journal.cell(secondMs);
@@ -59,6 +62,10 @@ export class Throughput {
     else if (isLocal(event, "queue") && this.#rates.value.length > 0) {
       const { longest = 0, rejected = 0 } = detailOf(event, "queue");
       this.#add(at - secondMs / 2, { ...empty, queue: longest, rejected });
+      // A node also reports when the limit is removed, and that is about the time before.
+      const last = this.#rates.value.at(-1)!;
+      const until = last.rate === null ? justBefore(last.at) : at;
+      this.#facts.put(`queue-${event.id}`, { kind: "queue", at: until, length: longest });
     }
   }
 

@@ -2,7 +2,7 @@
 import type { TimeMs } from "../../ids.ts";
 import type { Subject, TimeSpan } from "../search/subject.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import type { FaultImpact } from "../impact/phases.ts";
+import type { FaultImpact } from "../impact/fault-spans.ts";
 
 export type RowKind =
   | "request"

@@ -8,6 +8,7 @@ import { keyOutcome, keyTitle } from "../../../../trace/keys/requests.ts";
 import { detailOf } from "../../../../events/typed.ts";
 import { reportingEvents } from "../replicas/reports.ts";
 import { conflictWatcher } from "./conflicts.ts";
+import { electionWatcher } from "./elections.ts";
 import { leaderWatcher } from "./leaders.ts";
 import { orderNames, orderWatcher } from "./orders.ts";
 import { Repairs } from "./repairs.ts";
@@ -69,6 +70,7 @@ export const storeOutliner: Outliner = {
       new Repairs(parts, copies),
       new StrongWrites(parts),
       leaderWatcher(parts),
+      electionWatcher(parts),
       orderWatcher(parts),
     ];
   },

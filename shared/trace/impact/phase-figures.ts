@@ -1,0 +1,133 @@
+/**
+ * What the clients saw in one phase. A tally takes a few passes over the requests, so the outline of a live session can
+ * keep it up to date. The figures also sort the latencies, and are made only for a table.
+ */
+import { naturalOrder } from "../event-log.ts";
+import { nodesLabel } from "../faults/labels.ts";
+import type { TimeSpan } from "../search/subject.ts";
+import {
+  type ClientOutcome,
+  countOf,
+  type Fact,
+  type Figures,
+  figuresOf,
+  isOutcome,
+  latenciesOf,
+  type RequestCount,
+  weakestWitness,
+} from "./figures.ts";
+import { failureCourseOf, withStuck } from "./recovery.ts";
+
+export interface Side {
+  readonly nodes: readonly string[];
+  /** What is wrong with these nodes: "down", "paused". */
+  readonly remark?: string;
+}
+
+interface LateCount {
+  /** The part of `failed` that failed only after the next change. */
+  readonly failedLater: number;
+}
+
+export interface PhaseTally extends LateCount, Pick<Figures, "requests" | "failed" | "failures" | "witness"> {
+  readonly attempts?: number;
+  /** Requests were still failing at its end. */
+  readonly isFailing: boolean;
+}
+
+/** The requests that were sent to a zone, to a side of the faults in force, or to a node. */
+export interface PhasePart extends RequestCount, LateCount, Pick<Figures, "reads" | "writes"> {
+  readonly kind: "zone" | "side" | "node";
+  /** "zone eu-a", "nodes 4, 5", "node-2 (down)", "node-1". */
+  readonly name: string;
+  readonly nodes: readonly string[];
+}
+
+export interface PhaseFigures extends Figures, LateCount, Pick<PhaseTally, "isFailing"> {
+  /** The longest request queue of any node. Null without a capacity. */
+  readonly queue: number | null;
+  /** The terms for which a member of a Raft group has asked for votes. */
+  readonly elections: number;
+  /** Each read was judged, so that no stale read means something. */
+  readonly findsStaleReads: boolean;
+  /** Only those that got a request. */
+  readonly parts: readonly PhasePart[];
+}
+
+const lateCountOf = (outcomes: readonly ClientOutcome[], { to }: TimeSpan): LateCount => ({
+  failedLater: outcomes.reduce((sum, { isOk, endedAt }) => sum + Number(!isOk && endedAt >= to), 0),
+});
+
+/** `facts` are those of the span. */
+export function tallyOf(facts: readonly Fact[], span: TimeSpan): PhaseTally {
+  const outcomes = facts.filter(isOutcome);
+  const failures = withStuck(failureCourseOf(outcomes, span.to), outcomes, span.to);
+  const { requests, failed } = countOf(outcomes);
+  return {
+    requests,
+    failed,
+    ...lateCountOf(outcomes, span),
+    attempts: outcomes.reduce((sum, { attempts = 1 }) => sum + attempts, 0),
+    ...(failures !== null && { failures }),
+    isFailing: failures?.persists === true,
+    witness: weakestWitness(outcomes),
+  };
+}
+
+export interface Layout {
+  readonly members: readonly string[];
+  readonly sides: readonly Side[];
+  /** By node. */
+  readonly zones: ReadonlyMap<string, string>;
+  readonly isLimited: boolean;
+  readonly findsStaleReads: boolean;
+}
+
+type Group = Pick<PhasePart, "kind" | "name" | "nodes">;
+
+/** A side that is a zone is listed as that zone. */
+function groupsOf(asked: readonly string[], { members, sides, zones }: Layout): Group[] {
+  const nodes = [...new Set([...members, ...asked])].sort(naturalOrder);
+  const ofZones = [...Map.groupBy(nodes, (node) => zones.get(node))].flatMap(([zone, own]): Group[] =>
+    zone === undefined ? [] : [{ kind: "zone", name: `zone ${zone}`, nodes: own }],
+  );
+  const ofSides = sides.map(({ nodes: own, remark }): Group => ({
+    kind: "side",
+    name: nodesLabel(own) + (remark === undefined ? "" : ` (${remark})`),
+    nodes: own.toSorted(naturalOrder),
+  }));
+  return [
+    ...ofZones,
+    ...ofSides.filter((side) => !ofZones.some((zone) => zone.nodes.join() === side.nodes.join())),
+    ...nodes.map((node): Group => ({ kind: "node", name: node, nodes: [node] })),
+  ];
+}
+
+/** `facts` are those of the span. */
+export function phaseFiguresOf(
+  facts: readonly Fact[],
+  span: TimeSpan,
+  { failedLater, isFailing }: PhaseTally,
+  layout: Layout,
+): PhaseFigures {
+  const byNode = Map.groupBy(facts.filter(isOutcome), ({ node }) => node);
+  const parts = groupsOf([...byNode.keys()], layout).flatMap((group) => {
+    const own = ([] as ClientOutcome[]).concat(...group.nodes.map((node) => byNode.get(node) ?? []));
+    return own.length === 0
+      ? []
+      : { ...group, ...countOf(own), ...lateCountOf(own, span), ...latenciesOf(own) };
+  });
+  const longest = facts.reduce(
+    (most, fact) => (fact.kind === "queue" ? Math.max(most, fact.length) : most),
+    0,
+  );
+  return {
+    ...figuresOf(facts, span),
+    failedLater,
+    isFailing,
+    queue: layout.isLimited ? longest : null,
+    elections: facts.filter(({ kind }) => kind === "election").length,
+    findsStaleReads: layout.findsStaleReads,
+    parts,
+  };
+}
