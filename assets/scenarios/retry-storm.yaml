@@ -4,7 +4,7 @@ about: >
   Five nodes admit 20 requests a second each, and the clients send 60 in all. Two nodes pause for 8 s. Requests that time
   out are retried on other nodes, whose queues grow until every attempt times out. The nodes then serve only requests
   that their clients have abandoned, so the cluster stays down after the pause has ended: a metastable failure. Compare
-  it with `client.retries=0`, `client.backoff=200ms` and `capacity.queue=10`.
+  it with `client.retries=0`, `client.budget=500` and `capacity.queue=10`.
 rarePaths: false
 cluster:
   nodes: 5

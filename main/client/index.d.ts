@@ -1049,6 +1049,9 @@ export type CommandParams = {
           retries?: number | undefined;
           backoff?: number | undefined;
           retryOn?: "other-node" | "same-node" | undefined;
+          budget?: number | undefined;
+          deadline?: number | undefined;
+          idempotent?: boolean | undefined;
           keys?: "uniform" | "zipfian" | undefined;
         }
       | null
@@ -2681,6 +2684,9 @@ export type LabState = {
           retries: number;
           backoff: number;
           retryOn: "other-node" | "same-node";
+          budget?: number | undefined;
+          deadline?: number | undefined;
+          idempotent?: boolean | undefined;
           keys: "uniform" | "zipfian";
         }
       | undefined;

@@ -1,6 +1,11 @@
 /** The commands on the load, its client, and the nodes' capacity. */
 import type { CommandParams } from "../../shared/contract/contract.ts";
-import { type ClientSettings, isSameClient, typicalDriver } from "../../shared/overload/client-settings.ts";
+import {
+  budgetedDriver,
+  type ClientSettings,
+  isSameClient,
+  typicalDriver,
+} from "../../shared/overload/client-settings.ts";
 import { isByHand } from "../actions/waiting.ts";
 import { oneOfSeveral, type WindowCommand } from "../base/commands.ts";
 import { mayWrite, refusalOf } from "../base/joined.ts";
@@ -29,7 +34,8 @@ const ofOverload = {
 
 const presets: readonly { name: string; title: string; client?: ClientSettings }[] = [
   { name: "simple", title: "Simple: no retries" },
-  { name: "driver", title: "Typical driver: 1 s timeout, 3 retries", client: typicalDriver },
+  { name: "driver", title: "Retry loop: 1 s timeout, 3 retries", client: typicalDriver },
+  { name: "budget", title: "Retry budget: the same, limited as in AWS's SDKs", client: budgetedDriver },
 ];
 
 export const clientCommandIds = [...presets.map(({ name }) => `load.client.${name}`), "load.client.custom"];
@@ -62,7 +68,7 @@ export const loadCommands: readonly WindowCommand[] = [
     ...ofOverload,
     id: `load.client.${name}`,
     ...oneOfSeveral("Load client", title),
-    keywords: "retry timeout backoff",
+    keywords: "retry timeout backoff driver",
     checked: ({ lab }) => isSameClient(lab?.load.client, client),
     run: ({ lab }) => setLoad({ running: lab!.load.running, client: client ?? null }),
   })),
@@ -70,7 +76,7 @@ export const loadCommands: readonly WindowCommand[] = [
     ...ofOverload,
     id: "load.client.custom",
     ...oneOfSeveral("Load client", "Custom…"),
-    keywords: "retry storm timeout backoff jitter zipfian hot keys rate",
+    keywords: "retry storm timeout backoff jitter budget deadline idempotency zipfian hot keys rate",
     checked: ({ lab }) => !presets.some(({ client }) => isSameClient(lab?.load.client, client)),
     run: (state) => state.openOverlay("client"),
   },

@@ -1,10 +1,11 @@
 /** The forms for the load's client and for the nodes' capacity. */
 import { useState } from "react";
-import type { z } from "zod";
+import { z } from "zod";
 import { commandSchemas } from "../../shared/contract/contract.ts";
 import { openRequestsMax } from "../../shared/lab/load-limits.ts";
 import { capacityCaveat, capacitySchema, queueMax } from "../../shared/overload/capacity.ts";
 import { clientSchema, typicalDriver } from "../../shared/overload/client-settings.ts";
+import { retryCost, standardTokens } from "../../shared/overload/retry-budget.ts";
 import { capitalised, withCommas } from "../../shared/text/phrases.ts";
 import { formatDuration } from "../../shared/text/settings/phrases.ts";
 import { parseBySchema } from "../../shared/text/settings/shape.ts";
@@ -14,17 +15,17 @@ import styles from "../base/ui/dialog-form.module.css";
 import { InputField, SelectField } from "../base/ui/field.tsx";
 import { FormDialog } from "../base/ui/form.tsx";
 
-/** Keeps the texts of a form, and reads them with a schema. `value` is null while a field has an error. */
+/** Keeps the texts of a form, and reads them with a schema. `value` is null while a field has an error. The `optional` fields may be empty. */
 function useFields<Schema extends z.ZodType, Name extends string>(
   schema: Schema,
   first: Record<Name, string>,
+  optional: readonly NoInfer<Name>[] = [],
 ) {
   const [texts, setTexts] = useState(first);
   const source = Object.fromEntries(
-    Object.entries<string>(texts).map(([name, text]) => [
-      name,
-      /^\s*-?[\d.]+\s*$/.test(text) ? Number(text) : text,
-    ]),
+    Object.entries<string>(texts)
+      .filter(([name, text]) => text.trim() !== "" || !optional.includes(name as Name))
+      .map(([name, text]) => [name, /^\s*-?[\d.]+\s*$/.test(text) ? Number(text) : text]),
   );
   const parsed = parseBySchema(schema, { source }, "the form");
   const problems = "problems" in parsed ? parsed.problems : [];
@@ -39,20 +40,31 @@ function useFields<Schema extends z.ZodType, Name extends string>(
   return { value: "value" in parsed ? parsed.value : null, field };
 }
 
-const loadSchema = clientSchema.extend({ rate: commandSchemas["load.set"].shape.opsPerSecond.unwrap() });
+const loadSchema = clientSchema.extend({
+  rate: commandSchemas["load.set"].shape.opsPerSecond.unwrap(),
+  idempotent: z.enum(["sent", "omitted"]),
+});
 
 export function ClientDialog() {
   const [{ load, pace }] = useState(() => labStore.getState().lab!);
   const client = load.client ?? typicalDriver;
-  const { value, field } = useFields(loadSchema, {
-    rate: String(load.opsPerSecond),
-    timeout: formatDuration(client.timeout),
-    retries: String(client.retries),
-    backoff: formatDuration(client.backoff),
-    retryOn: client.retryOn,
-    keys: client.keys,
-  });
-  const submit = async ({ rate, ...chosen }: z.output<typeof loadSchema>): Promise<void> => {
+  const { value, field } = useFields(
+    loadSchema,
+    {
+      rate: String(load.opsPerSecond),
+      timeout: formatDuration(client.timeout),
+      retries: String(client.retries),
+      backoff: formatDuration(client.backoff),
+      retryOn: client.retryOn,
+      keys: client.keys,
+      budget: String(client.budget ?? ""),
+      deadline: client.deadline === undefined ? "" : formatDuration(client.deadline),
+      idempotent: client.idempotent === false ? "omitted" : "sent",
+    },
+    ["budget", "deadline"],
+  );
+  const submit = async ({ rate, idempotent, ...others }: z.output<typeof loadSchema>): Promise<void> => {
+    const chosen = { ...others, ...(idempotent === "omitted" && { idempotent: false }) };
     const params = { running: true, opsPerSecond: rate, to: "all", client: chosen } as const;
     if ((await labStore.getState().run("load.set", params)) !== undefined) closeOverlay();
   };
@@ -72,14 +84,28 @@ export function ClientDialog() {
             ["uniform", "uniform"],
             ["zipfian", "Zipfian: a few hot keys"],
           ]}
+          hint="Capacity is charged only where a request enters, so a hot key overloads no replica."
           {...field("keys")}
         />
         <InputField label="Timeout" hint="Of each attempt, such as 500 ms." {...field("timeout")} />
         <InputField
+          label="Deadline"
+          hint="Of all attempts together."
+          placeholder="none"
+          {...field("deadline")}
+        />
+        <InputField
           label="Retries"
-          hint="A write keeps its idempotency key."
+          hint="Of each request, at most."
           inputMode="numeric"
           {...field("retries")}
+        />
+        <InputField
+          label="Retry budget"
+          hint={`In tokens: a retry costs ${retryCost}. AWS's SDKs have ${standardTokens}.`}
+          placeholder="none"
+          inputMode="numeric"
+          {...field("budget")}
         />
         <InputField
           label="Backoff"
@@ -94,10 +120,20 @@ export function ClientDialog() {
           ]}
           {...field("retryOn")}
         />
+        <SelectField
+          label="Idempotency keys"
+          hint="Without one, a retried write may apply twice."
+          options={[
+            ["sent", "sent with each write"],
+            ["omitted", "omitted"],
+          ]}
+          {...field("idempotent")}
+        />
       </div>
       <p className={styles["hint"]}>
         Requests keep their rate however slow the cluster is, up to {withCommas(openRequestsMax)} in flight.
-        {pace === "slow" && " The lab is in slow motion, where the timeout is at least 10 s."}
+        {pace === "slow" &&
+          " The lab is in slow motion, where the timeout and the deadline are at least 10 s."}
       </p>
     </FormDialog>
   );
@@ -144,7 +180,8 @@ export function CapacityDialog() {
       </div>
       <p className={styles["hint"]}>
         {capacityCaveat} A node admits client requests in their order of arrival, also those that their
-        clients have abandoned. Messages between nodes are not limited, and Heal leaves the limit in place.
+        clients have abandoned. Capacity is charged only where a request enters: replica work, hints and
+        repair are free. Ending the faults leaves the limit in place.
       </p>
     </FormDialog>
   );

@@ -583,6 +583,7 @@ export const labEvents = {
    * A request of a configured client has ended, `ms` after it began. Each of its `attempts` went to a `node` `afterMs`
    * after that beginning, and took `ms`. A failed one has an `error`. It is `abandoned` if the client's timeout ended it,
    * and `unknown` if it is a write that may still take effect. The request has succeeded if its last attempt has.
+   * `stoppedBy`: the client gave up because its retry budget was exhausted, or because of its deadline.
    */
   "client-request": {
     id: text,
@@ -591,6 +592,7 @@ export const labEvents = {
     value: optional(text),
     consistency: optional(text),
     ms: number,
+    stoppedBy: optional(oneOf("budget", "deadline")),
     attempts: list(
       object({
         node: text,

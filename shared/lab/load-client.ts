@@ -2,6 +2,7 @@
 import { LabError } from "../contract/errors.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { RetryPolicy } from "../overload/client-settings.ts";
+import { budgetOfSize, type RetryBudget } from "../overload/retry-budget.ts";
 import {
   type AttemptFailure,
   type ClientHost,
@@ -34,6 +35,7 @@ export class LoadClient {
   /** A resumed cluster still knows the idempotency keys of earlier sessions, so each session has its own. */
   readonly #tag: string;
   readonly #backoffs = new Set<() => void>();
+  #budget: RetryBudget | undefined;
   #requests = 0;
   #isClosed = false;
 
@@ -56,10 +58,12 @@ export class LoadClient {
       ...withoutAbsent({ value, token: idempotencyKeyOf(policy, request) }),
     };
     const { promise, resolve, reject } = Promise.withResolvers<boolean>();
+    this.#budget = budgetOfSize(policy.budget, this.#budget);
     const host: ClientHost = {
       now: () => backend.now!(),
       after: (ms, retry) => this.#after(ms, retry),
       random,
+      budget: this.#budget,
       nodes: this.#nodes,
       send: (node, attempt, ended) =>
         void backend

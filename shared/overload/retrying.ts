@@ -10,6 +10,7 @@ import { tracedValue } from "../events/traced-value.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { TimeMs } from "../ids.ts";
 import { backoffMsMax, type RetryPolicy } from "./client-settings.ts";
+import type { RetryBudget } from "./retry-budget.ts";
 
 export interface Attempt {
   /** The node records it, so that its events can be told from those of the request's other attempts. */
@@ -35,6 +36,8 @@ export interface ClientHost {
   after(ms: number, action: () => void): void;
   /** Returns numbers in [0, 1). */
   readonly random: () => number;
+  /** Present if the policy has one. All requests of the client share it. */
+  readonly budget?: RetryBudget | undefined;
   /** The nodes that a retry may go to. Without any, the client gives up. */
   nodes(): readonly string[];
   /** Calls `ended` once, at the latest at the attempt's timeout. */
@@ -67,8 +70,10 @@ const finalErrors: ReadonlySet<string> = new Set([
 export const attemptId = (request: string, number: number): string => `${request}.${number}`;
 
 /** A request that is never retried needs none, and a write with one first reads the replicas. */
-export const idempotencyKeyOf = ({ retries }: RetryPolicy, { id, op }: ClientRequest): string | undefined =>
-  retries > 0 && op !== "get" ? `request-${id}` : undefined;
+export const idempotencyKeyOf = (
+  { retries, idempotent }: RetryPolicy,
+  { id, op }: ClientRequest,
+): string | undefined => (retries > 0 && idempotent !== false && op !== "get" ? `request-${id}` : undefined);
 
 const rounded = (ms: number): number => Math.round(ms * 1_000) / 1_000;
 
@@ -91,19 +96,23 @@ export function makeRequest(
   const { id, op, key, value, consistency } = request;
   const beganAt = host.now();
   const attempts: RequestRecord["attempts"][number][] = [];
-  const finish = (): void => {
-    const optional = withoutAbsent({ value: value && tracedValue(value), consistency });
+  const leftMs = (): number => Math.ceil(rounded((policy.deadline ?? Infinity) - (host.now() - beganAt)));
+  const finish = (stoppedBy?: RequestRecord["stoppedBy"]): void => {
+    const optional = withoutAbsent({ value: value && tracedValue(value), consistency, stoppedBy });
     done({ id, op, key, ...optional, ms: rounded(host.now() - beganAt), attempts });
   };
   const retry = (): void => {
     const tried = attempts.map(({ node }) => node);
     const node = nextNode(policy, tried, host);
     if (node === undefined) finish();
+    else if (leftMs() <= 0) finish("deadline");
     else send(node);
   };
   const send = (node: string): void => {
     const [sentAt, number] = [host.now(), attempts.length + 1];
-    host.send(node, { id: attemptId(id, number), number, of: id, timeoutMs: policy.timeout }, (failure) => {
+    const untilDeadlineMs = leftMs();
+    const timeoutMs = Math.min(policy.timeout, untilDeadlineMs);
+    host.send(node, { id: attemptId(id, number), number, of: id, timeoutMs }, (failure) => {
       attempts.push({
         node,
         afterMs: rounded(sentAt - beganAt),
@@ -112,10 +121,16 @@ export function makeRequest(
         ...(failure?.definite === false && op !== "get" && { unknown: true }),
         ...(failure?.isAbandoned && { abandoned: true }),
       });
+      if (failure === null) host.budget?.succeeded(number > 1);
+      // Not by the clock, because a real timer may fire a little early.
+      if (failure?.isAbandoned && timeoutMs === untilDeadlineMs) return finish("deadline");
       if (failure === null || number > policy.retries || finalErrors.has(failure.code)) return finish();
       const longestMs = Math.min(backoffMsMax, policy.backoff * 2 ** (number - 1));
-      if (longestMs === 0) retry();
-      else host.after(host.random() * longestMs, retry);
+      const waitMs = longestMs === 0 ? 0 : host.random() * longestMs;
+      if (waitMs >= leftMs()) finish("deadline");
+      else if (host.budget?.take() === false) finish("budget");
+      else if (longestMs === 0) retry();
+      else host.after(waitMs, retry);
     });
   };
   send(request.node);

@@ -1,5 +1,6 @@
 /** What a run records of its scenario's load and timing, so that its figures can name them. */
 import type { Detail } from "../events/event.ts";
+import { withoutAbsent } from "../fields.ts";
 import type { ScenarioConditions } from "../trace/conditions.ts";
 import { type Scenario, scenarioSchema } from "./schema.ts";
 
@@ -36,7 +37,7 @@ export function recordedConditions(scenario: Scenario): ScenarioConditions | und
   const { client } = scenario.planned ?? scenario.load ?? {};
   const conditions = {
     ...loadOf(scenario),
-    ...(client && { client: { ...client } }),
+    ...(client && { client: withoutAbsent(client) }),
     ...(Object.keys(settings).length > 0 && { settings }),
   };
   return Object.keys(conditions).length === 0 ? undefined : conditions;

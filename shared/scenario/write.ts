@@ -214,6 +214,7 @@ const durations: ReadonlySet<string> = new Set([
   "at",
   "backoff",
   "by",
+  "deadline",
   "down",
   "every",
   "antiEntropyInterval",

@@ -266,6 +266,9 @@ type WrittenLoad = {
         retries?: number | undefined;
         backoff?: string | number | undefined;
         retryOn?: "other-node" | "same-node" | undefined;
+        budget?: number | undefined;
+        deadline?: string | number | undefined;
+        idempotent?: boolean | undefined;
         keys?: "uniform" | "zipfian" | undefined;
       }
     | undefined;

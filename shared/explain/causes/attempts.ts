@@ -60,6 +60,11 @@ function describeEnd({ node, from, to, error, isAbandoned }: RecordedAttempt, st
     : `${node} responded with “${describeRefusal(error)}”`;
 }
 
+const stopSentences = {
+  budget: "The client did not retry, because its retry budget was exhausted.",
+  deadline: "The client gave up because of its deadline for all attempts.",
+} as const;
+
 function explainAttempts({ eventLog }: Inquiry, event: RecordedEvent): Draft {
   const attempts = attemptsOf(event);
   const lifetimes = lifetimesOf(eventLog);
@@ -75,6 +80,8 @@ function explainAttempts({ eventLog }: Inquiry, event: RecordedEvent): Draft {
       ...(mayHaveWaited ? queueSentences(eventLog, node, attempt, admitted) : []),
     ];
   });
+  const { stoppedBy } = detailOf(event, "client-request");
+  if (stoppedBy !== undefined) accounts.push([say(reporting(stopSentences[stoppedBy], event), event)]);
   const isOk = attempts.at(-1)!.error === undefined;
   const isUnknown = !isOk && attempts.some((attempt) => attempt.isUnknown);
   return {

@@ -1,6 +1,7 @@
 /** Carries out the operations of a plan with the retrying client. One client's operations follow each other. */
 import type { NodeId } from "../../ids.ts";
 import type { RetryPolicy } from "../../overload/client-settings.ts";
+import { budgetOfSize, type RetryBudget } from "../../overload/retry-budget.ts";
 import {
   type ClientHost,
   idempotencyKeyOf,
@@ -32,6 +33,7 @@ export class RetryingLoad {
   readonly #options: RetryingLoadOptions;
   /** By client: its operation in flight, and then those that wait for it. */
   readonly #turns = new Map<string, (() => void)[]>();
+  #budget: RetryBudget | undefined;
   #requests = 0;
 
   constructor(options: RetryingLoadOptions) {
@@ -66,11 +68,13 @@ export class RetryingLoad {
     const request = { id: String(++this.#requests), node, op: action.name, key, value, consistency };
     const token = idempotencyKeyOf(policy, request);
     const repeats = token !== undefined && mayRepeat(action);
+    this.#budget = budgetOfSize(policy.budget, this.#budget);
     const host: ClientHost = {
       now: () => timers.now,
       after: (ms, retry) => void timers.set(timers.now + ms, retry),
       // A request keeps its random choices when the minimiser removes others.
       random: createRandom(seed + Math.round(plannedAt * 10)),
+      budget: this.#budget,
       nodes: () => cluster.members,
       send(to, attempt, ended) {
         const sent = { ...action, value: { ...(token && { token }), ...action.value, node: to as NodeId } };

@@ -239,6 +239,7 @@ async function watchARetryStorm(axe: Axe): Promise<void> {
   const recoveries = await cellsOf(settingsTable(page), /^recovery/);
   expect(titles.filter((_, column) => recoveries[column] !== "not recovered")).toEqual([
     expect.stringContaining("no retries"),
+    expect.stringContaining("retry budget"),
     expect.stringContaining("queue of 10"),
   ]);
   await page.keyboard.press("Escape");

@@ -75,6 +75,30 @@ describe("the client", () => {
     expect(detailOf(named(lab, "load").at(-1), "load").clientSettings).toEqual(typicalDriver);
   });
 
+  it("shares one budget between its requests, keeps its deadline, and may omit idempotency keys", async () => {
+    const lab = await started();
+    const client = { timeout: 200, retries: 3, budget: 70, deadline: 500, idempotent: false };
+    await pauseAll(lab);
+    await lab.call("load.set", { running: true, opsPerSecond: 2, to: "all", client });
+    await lab.pass(4_000);
+    const ends = requestsOf(lab).map(({ ms, stoppedBy }) => `${stoppedBy} ${Math.round(ms)}`);
+    expect(ends.slice(0, 4)).toEqual(["deadline 500", "deadline 500", "budget 400", "budget 200"]);
+    await lab.call("node.resume", { node: "node-1" });
+    await lab.pass(100);
+    const writes = named(lab, "request").filter(({ op }) => op !== "get");
+    expect(new Set(writes.map((event) => detailOf(event, "request").token))).toEqual(new Set([undefined]));
+    await lab.call("load.set", {
+      running: true,
+      opsPerSecond: 2,
+      to: "all",
+      client: { ...client, budget: 500 },
+    });
+    expect(lab.state()).toMatchObject({
+      load: { client: { budget: 500 } },
+      undo: "Go back to the previous client",
+    });
+  });
+
   it("keeps the rate however slow the cluster is, while the simple client skips requests", async () => {
     expect(await overloadedCounts(clientDefaults)).toEqual({ sent: 200, skipped: 0, recorded: 200 });
     const sent = inFlightMax + 3;

@@ -10,3 +10,14 @@ it.each(
 )("accuses no correct store because of retries: %s, seed %i", (name, seed) => {
   expect(accusationsIn(name, seed)).toEqual([]);
 });
+
+it.each(
+  sweepOver([
+    ["a causal reader", 2],
+    ["strong", 3],
+    ["each conflict strategy", 4],
+    ["contexts", 5],
+  ]),
+)("accuses none because of retries without idempotency keys: %s, seed %i", (name, seed) => {
+  expect(accusationsIn(name, seed, { idempotent: false })).toEqual([]);
+});

@@ -5,6 +5,7 @@ import { historyToJsonLines } from "../../../shared/checks/reading/json-lines.ts
 import { SessionHistory } from "../../../shared/checks/recorded/session-history.ts";
 import type { History } from "../../../shared/checks/types.ts";
 import { runHistory } from "../../../shared/kinds/dialects.ts";
+import type { RetryPolicy } from "../../../shared/overload/client-settings.ts";
 import { type Scenario, scenarioSchema } from "../../../shared/scenario/schema.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
 import { read } from "../checks/history-files.ts";
@@ -106,8 +107,8 @@ const ways = {
 type WayName = keyof typeof ways;
 export const wayNames = Object.keys(ways) as WayName[];
 
-/** The seed also chooses the client and the capacity. */
-function retryStorm(name: WayName, seed: number): Scenario {
+/** The seed also chooses the capacity, and the fields of the client that `client` lacks. */
+function retryStorm(name: WayName, seed: number, client: Partial<RetryPolicy>): Scenario {
   const way: Way = ways[name];
   const capacity = [{ rate: 10 }, undefined, { rate: 8, queue: 5 }][seed % 3];
   return scenarioSchema.parse({
@@ -134,6 +135,7 @@ function retryStorm(name: WayName, seed: number): Scenario {
         retries: seed % 7 === 0 ? 0 : 3,
         backoff: seed % 2 === 0 ? 0 : 200,
         retryOn: seed % 4 === 0 ? "same-node" : "other-node",
+        ...client,
       },
     },
     storm: {
@@ -149,9 +151,9 @@ function retryStorm(name: WayName, seed: number): Scenario {
   });
 }
 
-const playRetryStorm = (name: WayName, seed: number) =>
+const playRetryStorm = (name: WayName, seed: number, client: Partial<RetryPolicy>) =>
   simulate({
-    scenario: retryStorm(name, seed),
+    scenario: retryStorm(name, seed, client),
     seed,
     version: "test",
     buggify: seed % 2 === 0,
@@ -159,8 +161,8 @@ const playRetryStorm = (name: WayName, seed: number) =>
   });
 
 /** The sentences with which a run, its history file or its recording accuses the store. */
-export function accusationsIn(name: WayName, seed: number): string[] {
-  const { record, verdict } = playRetryStorm(name, seed);
+export function accusationsIn(name: WayName, seed: number, client: Partial<RetryPolicy> = {}): string[] {
+  const { record, verdict } = playRetryStorm(name, seed, client);
   const found = verdict.results.flatMap((result) => (result.verdict === "violated" ? result.found : []));
   if (verdict.broken !== null) found.push(verdict.broken);
   if (!name.startsWith("strong")) return found;

@@ -102,6 +102,28 @@ const requestsOf = ({ events }: RunRecord) =>
 
 const fails = (candidate: Scenario) => run(candidate).verdict.results[0]!.verdict === "violated";
 
+/** Reads a counter whose one increment was retried, and whose first attempt was served late. */
+function counted(client: string) {
+  const { record, verdict } = play(`
+cluster: { nodes: [A, B, C], capacity: { rate: 50 }, replication: { conflicts: { hits: counter } } }
+planned:
+  client: { timeout: 500ms, retries: 1${client} }
+  operations: [{ at: 200ms, client: c, do: { put: { node: A, key: hits, value: "1", context: blind } } }]
+steps:
+  - { at: 100ms, do: { pause: A } }
+  - { at: 1s, do: { resume: A } }
+  - { at: 2s, do: { get: { node: B, key: hits, r: 3 } } }
+expect: [{ explained-reads: true }, { no-lost-writes: true }]
+`);
+  expect(verdict.verdict).toBe("holds");
+  return record.calls.at(-1)!.answer;
+}
+
+it("applies a retried write twice only without an idempotency key, and the checkers allow that", () => {
+  expect(counted("")).toMatchObject({ values: ["1"] });
+  expect(counted(", idempotent: false")).toMatchObject({ values: ["2"] });
+});
+
 describe("a load with retries", () => {
   const yaml = `
 cluster: { nodes: [A, B, C], capacity: { rate: 100, queue: 50 } }
@@ -158,6 +180,11 @@ load: { rate: 100, for: 500ms, keys: 1, mix: { put: 0, get: 0, cas: 1 }, client:
 
   it("is the same run when it is written as a file, or as a plan", () => {
     const scenario = parse(yaml);
+    const limited = parse(
+      yaml.replace("retries: 1", "retries: 1, budget: 28, deadline: 1.5s, idempotent: false"),
+    );
+    expect(parseScenario(scenarioToYaml(limited), "again.yaml")).toEqual(limited);
+    expect(scenarioToYaml(expand(limited, 1))).toMatch(/budget: 28,?\s+deadline: 1.5s,?\s+idempotent: false/);
     const [again, planned] = [scenario, expand(scenario, 1)].map((each) =>
       parseScenario(scenarioToYaml(each), "again.yaml"),
     );

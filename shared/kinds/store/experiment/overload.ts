@@ -10,32 +10,41 @@ import {
   queueMax,
 } from "../../../overload/capacity.ts";
 import {
+  budgetedDriver,
   clientDefaults,
   describeBackoff,
+  describeBudget,
   describeClient,
+  describeDeadline,
+  describeIdempotency,
   describeRetries,
   describeTarget,
   describeTimeout,
+  isSamePolicy,
   policyOf,
+  type RetryPolicy,
   retryPolicySchema,
   typicalDriver,
 } from "../../../overload/client-settings.ts";
 import type { Action, Scenario } from "../../../scenario/schema.ts";
 
-const { timeout, retries, backoff, retryOn } = retryPolicySchema.shape;
+const { timeout, retries, backoff, retryOn, budget, deadline, idempotent } = retryPolicySchema.shape;
 const { rate, queue } = capacitySchema.shape;
 
 /** A field that is not named keeps the original's value, so none has a default. */
 export const overloadFields = {
   client: z
     .union([
-      z.enum(["driver", "simple"]),
+      z.enum(["driver", "budget", "simple"]),
       z
         .strictObject({
           timeout: timeout.unwrap(),
           retries: retries.unwrap(),
           backoff: backoff.unwrap(),
           retryOn: retryOn.unwrap(),
+          budget: z.union([z.literal(false), budget.unwrap()]),
+          deadline: z.union([z.literal(false), deadline.unwrap()]),
+          idempotent,
         })
         .partial(),
     ])
@@ -53,12 +62,26 @@ function capacitiesOf({ cluster, steps, planned }: Scenario): Capacity[] {
   return [...(cluster.capacity ? [cluster.capacity] : []), ...actions.flatMap(limitIn)];
 }
 
+type ClientChange = NonNullable<OverloadChange["client"]>;
+
+const presets = {
+  driver: { label: "retry loop", policy: typicalDriver },
+  budget: { label: "retry budget", policy: budgetedDriver },
+  simple: { label: "simple client", policy: undefined },
+} as const;
+
+/** Undefined stands for the simple client. */
+function changedClient(before: RetryPolicy | undefined, change: ClientChange): RetryPolicy | undefined {
+  if (typeof change === "string") return presets[change].policy && policyOf(presets[change].policy);
+  const all = { ...(before ?? clientDefaults), ...withoutAbsent(change) };
+  return policyOf({ ...all, budget: all.budget || undefined, deadline: all.deadline || undefined });
+}
+
 function withClient(scenario: Scenario, change: OverloadChange["client"]): Scenario {
   if (change === undefined) return scenario;
-  const { client: before = clientDefaults, ...planned } = scenario.planned!;
-  if (change === "simple") return { ...scenario, planned };
-  const client = policyOf(change === "driver" ? typicalDriver : { ...before, ...withoutAbsent(change) });
-  return { ...scenario, planned: { ...planned, client } };
+  const { client: before, ...planned } = scenario.planned!;
+  const client = changedClient(before, change);
+  return { ...scenario, planned: { ...planned, ...(client && { client }) } };
 }
 
 /** It changes each capacity that the original has, at that capacity's time. Without any, it holds from the start. */
@@ -93,7 +116,7 @@ export function* overloadProblems(
     yield "the nodes have no capacity limit, and so no queue: name capacity.rate too";
   if (
     typeof client === "object" &&
-    (client.backoff ?? client.retryOn) &&
+    (client.backoff || client.retryOn || client.budget || client.idempotent === false) &&
     scenario.planned!.client?.retries === 0
   )
     yield "the client makes no retries: name client.retries too";
@@ -105,12 +128,15 @@ const named = <Value>(value: Value | undefined, describe: (value: Value) => stri
 export function overloadLabels({ client = {}, capacity = {} }: OverloadChange): string[] {
   const ofClient =
     typeof client === "string"
-      ? [client === "driver" ? "typical driver" : "simple client"]
+      ? [presets[client].label]
       : [
           named(client.timeout, describeTimeout),
           named(client.retries, describeRetries),
           named(client.retryOn, (target) => `retries ${describeTarget(target)}`),
           named(client.backoff, describeBackoff),
+          named(client.budget, describeBudget),
+          named(client.deadline, describeDeadline),
+          named(client.idempotent, describeIdempotency),
         ].flat();
   if (capacity === false) return [...ofClient, describeCapacity(null)];
   return [...ofClient, ...named(capacity.rate, describeRate), ...named(capacity.queue, describeQueue)];
@@ -121,19 +147,32 @@ export const overloadConditions = (scenario: Scenario): string[] => [
   ...new Set(capacitiesOf(scenario).map(describeCapacity)),
 ];
 
+/** It changes nothing but the budget. */
+function budgetWish(client: RetryPolicy): string {
+  if (client.budget !== undefined) return "client.budget=off";
+  return isSamePolicy(client, typicalDriver) ? "client=budget" : `client.budget=${budgetedDriver.budget}`;
+}
+
+const retryWishes = ({ timeout: timeoutMs, backoff: backoffMs, ...client }: RetryPolicy): string[] => [
+  `client.backoff=${Math.min(10_000, Math.max(200, 4 * backoffMs))}ms`,
+  `client.deadline=${client.deadline === undefined ? `${Math.min(60_000, 2 * timeoutMs)}ms` : "off"}`,
+  `client.idempotent=${client.idempotent === false}`,
+];
+
 /** `first` are the usual remedies for a retry storm, where there can be one. */
 export function overloadWishes(scenario: Scenario): { first: string[]; others: string[] } {
   const { client } = scenario.planned!;
   const capacities = capacitiesOf(scenario);
-  const ofRetries =
-    client === undefined || client.retries === 0
-      ? []
-      : ["client.retries=0", `client.backoff=${Math.min(10_000, Math.max(200, 4 * client.backoff))}ms`];
-  const isDriver = client !== undefined && describeClient(client) === describeClient(typicalDriver);
-  const others = isDriver ? [] : ["client=driver"];
-  if (capacities.length === 0) return { first: [], others: [...others, ...ofRetries] };
+  const retried = client?.retries === 0 ? undefined : client;
+  const remedies = retried ? ["client.retries=0", budgetWish(retried)] : [];
+  const ofRetries = retried ? retryWishes(retried) : [];
+  const others = (["driver", "budget"] as const)
+    .filter((name) => !isSamePolicy(client, presets[name].policy))
+    .map((name) => `client=${name}`)
+    .filter((wish) => !remedies.includes(wish));
+  if (capacities.length === 0) return { first: [], others: [...others, ...remedies, ...ofRetries] };
   // A request that waits for half a second at most is still useful to a client with the usual timeout.
   const short = Math.ceil(capacities[0]!.rate / 2);
   const ofQueue = `capacity.queue=${capacities[0]!.queue > short ? short : queueMax}`;
-  return { first: [...ofRetries, ofQueue], others: [...others, "capacity=off"] };
+  return { first: [...remedies, ofQueue, ...ofRetries], others: [...others, "capacity=off"] };
 }

@@ -52,8 +52,14 @@ describe("the client and the capacity", () => {
 
   it("are offered first where there can be a retry storm", () => {
     const labels = offerOf(storm).offered.map(({ label }) => label);
-    expect(labels.slice(0, 3)).toEqual(["no retries", "backoff from 200 ms", "queue of 10"]);
-    expect(offerOf(planOf(light)).offered.at(-1)!.label).toBe("typical driver");
+    expect(labels.slice(0, 3)).toEqual(["no retries", "retry budget of 500 tokens", "queue of 10"]);
+    expect(labels).toEqual(
+      expect.arrayContaining(["backoff from 200 ms", "deadline 2 s", "no idempotency keys"]),
+    );
+    expect(offerOf(planOf(light)).offered.slice(-2)).toEqual([
+      { change: "client=driver", label: "retry loop" },
+      { change: "client=budget", label: "retry budget" },
+    ]);
   });
 
   it("keep the fields that a setting does not name, also in a saved column", () => {
@@ -61,6 +67,27 @@ describe("the client and the capacity", () => {
     const { planned, cluster } = parseScenario(columnFile(column, []).text, "saved.yaml");
     expect(planned!.client).toEqual({ timeout: 1_000, retries: 3, backoff: 1_000, retryOn: "other-node" });
     expect(cluster.capacity).toEqual({ rate: 20, queue: 5 });
+    const clientWith = (setting: string, before = storm) =>
+      columnOf(before, setting).scenario.planned!.client;
+    const loop = { timeout: 1_000, retries: 3, backoff: 50, retryOn: "other-node" };
+    expect([clientWith("client=driver"), clientWith("client=budget")]).toEqual([
+      loop,
+      { ...loop, budget: 500 },
+    ]);
+    const limited = planOf(
+      "load: { for: 1s, client: { retries: 1, budget: 50, deadline: 2s, idempotent: false } }",
+    );
+    expect(clientWith("client.retries=2", limited)).toMatchObject({
+      budget: 50,
+      deadline: 2_000,
+      idempotent: false,
+    });
+    expect(clientWith("client.budget=off,client.deadline=off,client.idempotent=true", limited)).toEqual({
+      ...loop,
+      timeout: 10_000,
+      retries: 1,
+      backoff: 0,
+    });
     expect(columnOf(storm, "client=simple").scenario.planned!.client).toBeUndefined();
     expect(columnOf(storm, "capacity=off").scenario.cluster.capacity).toBeUndefined();
   });
@@ -68,11 +95,27 @@ describe("the client and the capacity", () => {
   it.each([
     ["capacity.queue=5", "name capacity.rate too"],
     ["client.backoff=1s", "name client.retries too"],
+    ["client.budget=500", "name client.retries too"],
+    ["client.retries=1,client.budget=5", "at least 14"],
     ["client.retries=11", "at most 10"],
     ["client=fast", "driver"],
     ["capacity.rate=5,capacity.queue=2001", "at most 2"],
   ])("refuse %s", (setting, words) => {
     expect(() => columnOf(planOf(light), setting)).toThrow(words);
+  });
+
+  it("end a retry storm with a budget, which the retry loop does not", () => {
+    const planned = planOf(
+      `load: { for: 26s, rate: 30, keys: 50, client: { timeout: 1s, retries: 3, backoff: 50ms } }
+steps: [{ at: 1s, do: [{ pause: node-4 }, { pause: node-5 }] }, { at: 9s, do: [{ resume: node-4 }, { resume: node-5 }] }]`,
+      "nodes: 5, capacity: { rate: 10 }",
+    );
+    expect(offerOf(planned).offered[1]).toEqual({ change: "client=budget", label: "retry budget" });
+    const lateOutcomes = columnsOf(planned, ["client=budget"]).map(({ scenario }) => {
+      const late = callsOf(scenario).filter(({ invokedAt }) => invokedAt > 24_000);
+      return new Set(late.map(({ outcome }) => outcome === "ok"));
+    });
+    expect(lateOutcomes).toEqual([new Set([false]), new Set([true])]);
   });
 
   it("of a lab session are played again, with each request once", async () => {
