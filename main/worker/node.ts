@@ -16,7 +16,7 @@ import { Host } from "./host.ts";
 import { Drain } from "./http/drain.ts";
 import { Guard } from "./access/guard.ts";
 import { LiveFeed } from "./http/live-feed.ts";
-import { pipelineCount } from "./http/pipeline.ts";
+import { hasPipeline, pipelineCount } from "./http/pipeline.ts";
 import { Replaying } from "./http/replaying.ts";
 import { listen, serve } from "./http/server.ts";
 import { storageRoutes } from "./http/storage-routes.ts";
@@ -167,7 +167,7 @@ function assemble(start: Start): StartedNode {
     failed: callbacks.failed,
   });
   inFlight.intake = peers.intake;
-  inFlight.connections = { all: () => connections.count, served: pipelineCount };
+  inFlight.connections = { all: () => connections.count, served: pipelineCount, isServed: hasPipeline };
   const drain = new Drain(server);
   const parts: NodeParts = {
     drain,

@@ -58,7 +58,7 @@ export async function readJson(
   const refusal = uploads.reserve(request, bytes.length);
   if (refusal !== null) throw refusal;
   // Bodies that time out together would all be parsed before the first of them is refused.
-  if (inFlight.lacksRoom(bytes.length) && (await inFlight.wait(bytes.length)) === false)
+  if (inFlight.lacksRoom(bytes.length) && (await inFlight.wait(bytes.length, request.socket)) === false)
     throw inFlight.refuse();
   inFlight.parsing(request, bytes.length);
   return decodeJson(request, bytes, expected, limits);

@@ -34,6 +34,8 @@ const openSockets = new Set<Socket>();
 /** The number of connections that Node's server has read a request from. */
 export const pipelineCount = (): number => openSockets.size;
 
+export const hasPipeline = (socket: Socket): boolean => pipelines.has(socket);
+
 /** The connections with a request whose answer has not left yet. */
 export const answeringSockets = (): Socket[] =>
   [...openSockets].filter((socket) => pipelineOf(socket).isAnswering);

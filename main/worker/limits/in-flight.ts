@@ -10,7 +10,9 @@
  * heap. It counts only against other incomplete bodies, so stalled uploads cannot lock out complete requests.
  */
 import type { IncomingMessage } from "node:http";
+import type { Socket } from "node:net";
 import { HttpError } from "../http/http.ts";
+import { ClosedConnections } from "./closed-connections.ts";
 import { heapBytesMax, mebibyte, programBytes } from "./heap.ts";
 import { smallBytesMax } from "./uploads.ts";
 import { parsedBytesMax, WaitingBodies } from "./waiting-bodies.ts";
@@ -41,7 +43,14 @@ const shareFor = (length: number): number => (length > smallBytesMax ? 7 / 8 : l
 export class InFlight {
   holdings: Holdings = { dataBytes: 0, unsavedBytes: 0, replicatingBytes: 0, sharedBytes: 0 };
   /** All connections, and those of them that Node's HTTP server serves. */
-  connections = { all: (): number => 0, served: (): number => 0 };
+  connections = {
+    all: (): number => 0,
+    served: (): number => 0,
+    isServed: (_socket: Socket): boolean => false,
+  };
+  readonly closed = new ClosedConnections(
+    (socket) => connectionBytes.socket + (this.connections.isServed(socket) ? connectionBytes.server : 0),
+  );
   /** The messages of peers, beyond their own share of the heap. */
   intake: { readonly borrowedBytes: number } = { borrowedBytes: 0 };
   refused = 0;
@@ -69,8 +78,8 @@ export class InFlight {
 
   /** True when the connections themselves endanger the heap, so that some must be closed. */
   get isCrowded(): boolean {
-    const excess = this.#connectionBytes - this.#bytesMin;
-    return excess > 0 && this.holdings.dataBytes + this.#heapBytes + excess > this.#roomBytes;
+    const bytes = this.#connectionBytes;
+    return bytes > this.#bytesMin && this.holdings.dataBytes + this.#heapBytes + bytes > this.#roomBytes;
   }
 
   /** True when no work should be taken from other nodes either. The node's own clients are refused before that. */
@@ -85,8 +94,10 @@ export class InFlight {
   }
 
   /** Resolves with whether the body fits. Returns undefined when too many wait; then `open` decides at once. */
-  wait(length: number): Promise<boolean> | undefined {
-    return this.#waiting.add(length);
+  wait(length: number, socket: Socket): Promise<boolean> | undefined {
+    const room = this.#waiting.add(length);
+    void room?.then(this.closed.retain(socket));
+    return room;
   }
 
   /** Counts a request until `close`. `length` is that of its body or value. Throws HttpError "busy". */
@@ -116,11 +127,13 @@ export class InFlight {
   /** Runs the handler of a route. The body that it reads counts until it has finished. */
   async during<Result>(request: IncomingMessage, handler: () => Result): Promise<Awaited<Result>> {
     this.#bodies.set(request, 0);
+    const release = this.closed.retain(request.socket);
     try {
       return await handler();
     } finally {
       this.close(this.#bodies.get(request)!);
       this.#bodies.delete(request);
+      release();
     }
   }
 
@@ -144,9 +157,8 @@ export class InFlight {
   }
 
   get #connectionBytes(): number {
-    return (
-      connectionBytes.socket * this.connections.all() + connectionBytes.server * this.connections.served()
-    );
+    const { all, served } = this.connections;
+    return connectionBytes.socket * all() + connectionBytes.server * served() + this.closed.bytes;
   }
 
   get #heapBytes(): number {

@@ -51,8 +51,10 @@ export function runData(service: DataService, asked: DataRequest, socket: Socket
   } catch (refusal) {
     return sendError(response, refusal);
   }
+  const release = inFlight.closed.retain(socket);
   const close = (): void => {
     inFlight.close(bytes);
+    release();
     bytes = 0;
   };
   if (!service.queue.isLimited) return runAdmitted(service, asked, response, close);

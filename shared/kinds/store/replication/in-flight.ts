@@ -12,10 +12,14 @@ const shortLengthMax = 4_096;
 const wide = /[\u0100-\uffff]/;
 export const stringBytes = (text: string): number => (wide.test(text) ? 2 : 1) * text.length;
 
-/** Adds a value's share of the rest of its page, in which no further value of this size fits. */
+/**
+ * Adds a value's share of the rest of its page, in which no further value of this size fits. Small objects also break up
+ * the holes that freed values leave, which matters where a page holds only two or three.
+ */
 export function pagedBytes(bytes: number): number {
   if (bytes <= shortLengthMax || bytes > 128 * 1024) return bytes;
-  return Math.ceil(pageBytes / Math.max(2, Math.floor(pageBytes / bytes)));
+  const perPage = Math.max(2, Math.floor(pageBytes / bytes));
+  return Math.ceil(pageBytes / (perPage < 4 ? perPage - 0.5 : perPage));
 }
 
 export const valueBytes = (value: string): number => pagedBytes(stringBytes(value));

@@ -1,5 +1,6 @@
 /** The budget of work in flight: its rules, and real nodes that refuse instead of running out of memory. */
-import { connect } from "node:net";
+import { once } from "node:events";
+import { connect, Socket } from "node:net";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { mebibyte } from "../../../../main/worker/limits/heap.ts";
 import { InFlight } from "../../../../main/worker/limits/in-flight.ts";
@@ -45,7 +46,7 @@ it("small bodies wait for room in their order, for a limited time and up to a qu
   const timedOut: number[] = [];
   let waiting = 0;
   const wait = (number: number) =>
-    budget.wait(60_000)?.then((fits) => (fits ? released : timedOut).push(number));
+    budget.wait(60_000, new Socket())?.then((fits) => (fits ? released : timedOut).push(number));
   while (wait(waiting) !== undefined) waiting += 1;
   expect(waiting).toBe(Math.floor((32 * mebibyte) / 60_000));
   await vi.advanceTimersByTimeAsync(1_000);
@@ -70,7 +71,7 @@ it("a body does not wait when no response can make room for it", () => {
 it("connections are closed only when they endanger the heap", () => {
   const budget = new InFlight(128 * mebibyte);
   const isCrowdedBy = (all: number, served: number): boolean => {
-    budget.connections = { all: () => all, served: () => served };
+    budget.connections = { all: () => all, served: () => served, isServed: () => false };
     return budget.isCrowded;
   };
   expect([isCrowdedBy(10_000, 0), isCrowdedBy(5_000, 5_000), isCrowdedBy(10_000, 10_000)]).toEqual([
@@ -80,6 +81,22 @@ it("connections are closed only when they endanger the heap", () => {
   ]);
   budget.holdings = { ...budget.holdings, dataBytes: 100 * mebibyte };
   expect(isCrowdedBy(500, 500)).toBe(false);
+});
+
+it("a closed connection counts until its request has ended", async () => {
+  const budget = new InFlight(128 * mebibyte);
+  const whole = budget.bytesMax;
+  const [running, waiting, done] = [new Socket(), new Socket(), new Socket()];
+  budget.connections = { ...budget.connections, isServed: (socket) => socket === running };
+  const [end, room] = [budget.closed.retain(running), budget.wait(60_000, waiting)];
+  budget.closed.retain(done)();
+  expect(budget.bytesMax).toBe(whole);
+  await Promise.all([running, waiting, done].map((socket) => once(socket.destroy(), "close")));
+  expect(whole - budget.bytesMax).toBe(12_000 + 3_500);
+  end();
+  end();
+  await room;
+  expect(budget.bytesMax).toBe(whole);
 });
 
 it("the largest request fits when it is alone", () => {

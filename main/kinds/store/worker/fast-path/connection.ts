@@ -100,7 +100,7 @@ export class Connection implements Responder {
     this.#isBusy = true;
     const mayWait =
       !this.#hasWaited && inFlight.lacksRoom(end - bodyAt) && this.#owner.admits(this.#socket, request);
-    const room = mayWait ? inFlight.wait(end - bodyAt) : undefined;
+    const room = mayWait ? inFlight.wait(end - bodyAt, this.#socket) : undefined;
     this.#hasWaited = room !== undefined;
     if (room !== undefined) {
       this.#putBack(bytes);
