@@ -53,7 +53,8 @@ function stateOf({ diff, differing, focus, isChosenEqual, wishes }: Facts, setti
   const [count, all] = [differing.length, plural(shared, "shared key")];
   const inFlight = diff.differing.length - count;
   if (count > 0) {
-    const cost = `Comparing ${plural(hashesToFind, "hash", "hashes")} finds ${count === 1 ? "it" : "them"}.`;
+    const hashes = hashesToFind[focus.exchange?.asker === pair[1] ? 1 : 0];
+    const cost = `Comparing ${plural(hashes, "hash", "hashes")} finds ${count === 1 ? "it" : "them"}.`;
     const advice = adviceFor(diff, setting);
     const hasCost = inFlight === 0 && (advice === "" || wishes.hasCaption);
     return [

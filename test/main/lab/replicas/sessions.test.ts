@@ -7,6 +7,7 @@ import { keySentence } from "../../../shared/improvised/replicas/compare.ts";
 import { compared, sentFalsehoods } from "../../../shared/improvised/replicas/trees.ts";
 import { eventually, RunningLab } from "../running-lab.ts";
 import { lastingFalsehoods, takeRealStep } from "./real-session.ts";
+import { builtRanges } from "./real-trees.ts";
 
 const node = "node-1";
 
@@ -99,6 +100,11 @@ it("the views follow a restore, an old disk and a power cut", async () => {
     await lab.untilAlive(["node-1", "node-2", "node-3"]);
     expect(await lastingFalsehoods(lab), name).toEqual([]);
   }
+  // Between its last report and its next start, the trees of a node with another disk are not known.
+  const events = await lab.recorded();
+  const putBack = events.find(({ name }) => name === "old-disk")!;
+  const before = EventLog.of(events.slice(0, putBack.id));
+  expect(builtRanges(before, putBack.detail!["node"] as string)).toBe("disk");
   await lab.call("disk.fault", { node, fault: { kind: "power-cut" } });
   await lab.call("node.restart", { node });
   expect(await lastingFalsehoods(lab)).toEqual([]);

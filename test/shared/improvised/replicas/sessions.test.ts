@@ -4,7 +4,7 @@ import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { sweep, sweepOver } from "../../../sweep.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { falsehoods } from "./compare.ts";
-import { playSimulated, truthsIn } from "./simulated.ts";
+import { playSimulated, truthsIn, withRetries } from "./simulated.ts";
 import { steps, withoutStep } from "./steps.ts";
 import { ownTrees, sentFalsehoods, treeFalsehoods } from "./trees.ts";
 
@@ -22,6 +22,11 @@ it.each(Array.from({ length: sweep(30, 2) }, (_, index) => index + 1))(
 it.each(Array.from({ length: sweep(10, 1) }, (_, index) => index + 1))(
   "the views are also true in session %i with deliveries by hand",
   async (seed) => expect((await playSimulated(seed, null)).findings).toEqual([]),
+);
+
+it.each(Array.from({ length: sweep(6, 1) }, (_, index) => index + 1))(
+  "the views are also true in session %i with retried writes",
+  async (seed) => expect((await playSimulated(seed, undefined, withRetries)).findings).toEqual([]),
 );
 
 it("a node stays off the ring when another one gives up evicting it", async () => {

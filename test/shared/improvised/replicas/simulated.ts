@@ -1,5 +1,6 @@
 /** A generated session in the simulator, whose views are compared with the nodes' tables after each step. */
 import { setImmediate } from "node:timers/promises";
+import type { CommandParams } from "../../../../shared/contract/contract.ts";
 import { drawFrom } from "../../../../shared/draw.ts";
 import { replicaOf } from "../../../../shared/kinds/store/simulation/adapter.ts";
 import type { Tables } from "../../../../shared/node/tables/tables.ts";
@@ -40,17 +41,31 @@ async function finishCommits(lab: DrivenLab): Promise<void> {
   for (let waited = 0; waited < 500 && isCommitting(); waited++) await lab.pass(10);
 }
 
+/** Gives each write an idempotency key, and sends it again through the next node, whatever became of it. */
+export function withRetries({ call, nodes }: Driver): Driver {
+  let writes = 0;
+  const retried = async (name: "data.put", params: CommandParams<"data.put">) => {
+    if (!/^data\.(put|delete)$/.test(name)) return call(name, params);
+    const write = { ...params, token: `write-${++writes}` };
+    const ids = (await nodes()).map(({ id }) => id);
+    await Promise.allSettled([call(name, write)]);
+    return call(name, { ...write, node: ids[(ids.indexOf(write.node) + 1) % ids.length]! });
+  };
+  return { call: retried as Driver["call"], nodes };
+}
+
 /** The steps that match `leftOut` are not drawn. */
 export async function playSimulated(
   seed: number,
   leftOut: RegExp | null = /^hand\./,
+  wrap = (driver: Driver) => driver,
 ): Promise<{ lab: DrivenLab; findings: string[] }> {
   const draw = drawFrom(seed);
   const lab = new DrivenLab(draw.one(["slow", "real"]), seed);
-  const driver: Driver = {
+  const driver = wrap({
     call: (name, params) => lab.send(name, params),
     nodes: async () => lab.state().nodes,
-  };
+  });
   const offered = stepNames.filter((name) => name in lab.lab.handlers && leftOut?.test(name) !== true);
   const eventLog = new EventLog();
   const findings: string[] = [];

@@ -10,6 +10,7 @@ import { type PairDiff, Survey } from "../../trace/divergence/differences.ts";
 import { ledgerOf } from "../../trace/replicas/ledger.ts";
 import { type Level, levelsOf } from "../../trace/divergence/levels.ts";
 import { pairOf, placementIn } from "../../trace/divergence/placement.ts";
+import { placeOfKey, treeDiffAt } from "../../trace/divergence/tree-diff.ts";
 import { drawComparison } from "../merkle.ts";
 import { type Comparison, differenceOf } from "../merkle/comparison.ts";
 
@@ -21,7 +22,8 @@ export function repairIllustration(eventLog: EventLog, gain: RecordedEvent, key:
   const change = ledgerOf(eventLog).changeAt(key, gain.node, gain.at);
   if (change?.event.at !== gain.at) return null;
   const at = justBefore(gain.at);
-  const placement = placementIn(modelAt(eventLog, at));
+  const model = modelAt(eventLog, at);
+  const placement = placementIn(model);
   if (placement === null) return null;
   const place = placement.of(key);
   const { owners } = place.range;
@@ -33,7 +35,9 @@ export function repairIllustration(eventLog: EventLog, gain: RecordedEvent, key:
   const other = differing.find((node) => node === change.from) ?? differing[0];
   if (other === undefined) return null;
   const diff = survey.diffOf(pairOf(other, gain.node));
-  const levels = drawnLevels(levelsOf(diff, place));
+  const trees = treeDiffAt(eventLog, model, diff.pair, () => placeOfKey(place));
+  const hashed = "lack" in trees || !trees.differing.some((each) => each.key === key) ? null : trees;
+  const levels = drawnLevels(hashed?.levels.filter(isDrawn) ?? levelsOf(diff, place));
   const comparison: Comparison = {
     pair: diff.pair,
     keys: diff.keys.length,
@@ -44,23 +48,29 @@ export function repairIllustration(eventLog: EventLog, gain: RecordedEvent, key:
     ended: null,
   };
   const height = heights.rest + heights.level * Math.max(3, levels.length - 1);
-  return { text: describeDiff(diff, key), height, draw: (builder) => drawComparison(builder, comparison) };
+  const count = hashed === null ? countOf(diff) : shareOf(hashed.differing.length, hashed.shared);
+  const text = `Just before the repair, ${diff.pair.join(" and ")} differed in ${count}. Their Merkle trees are expanded down to ${truncated(key, 40)}.`;
+  return { text, height, draw: (builder) => drawComparison(builder, comparison) };
 }
+
+/** A range that is the only one has the same keys below it as the root. */
+const isDrawn = ({ kind, treeNodes }: Level): boolean => kind !== "ranges" || treeNodes.length > 1;
 
 const drawnLevels = (levels: readonly Level[]): Comparison["levels"] =>
   levels.map(({ kind, treeNodes }, depth) =>
-    treeNodes.map(({ name, verdict }) => ({
+    treeNodes.map(({ name, verdict, hashes }) => ({
       verdict: verdict === "unknown" ? "open" : verdict,
       parent: levels[depth - 1]?.way ?? 0,
       key: kind === "keys" ? name : null,
+      ...(hashes && { hashes }),
       event: undefined,
     })),
   );
 
-function describeDiff({ pair, keys, differing, unknown, isCounted }: PairDiff, key: Key): string {
-  const count =
-    isCounted && unknown === 0
-      ? `${withCommas(differing.length)} of ${counted(keys.length, "key")} that they share`
-      : `at least ${counted(differing.length, "key")}; not all their keys are known`;
-  return `Just before the repair, ${pair.join(" and ")} differed in ${count}. Their Merkle trees are expanded down to ${truncated(key, 40)}.`;
-}
+const shareOf = (differing: number, shared: number): string =>
+  `${withCommas(differing)} of ${counted(shared, "key")} that they share`;
+
+const countOf = ({ keys, differing, unknown, isCounted }: PairDiff): string =>
+  isCounted && unknown === 0
+    ? shareOf(differing.length, keys.length)
+    : `at least ${counted(differing.length, "key")}; not all their keys are known`;

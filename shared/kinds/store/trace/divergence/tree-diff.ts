@@ -40,8 +40,8 @@ export interface TreeDiff {
   /** The number of keys that both own and at least one holds. */
   readonly shared: number;
   readonly differing: readonly LeafPosition[];
-  /** The number of hashes that the first node would send to find them. */
-  readonly hashesToFind: number;
+  /** The number of hashes that each node would send to find them, if it began the comparison. */
+  readonly hashesToFind: readonly [number, number];
   readonly levels: readonly HashedLevel[];
 }
 
@@ -86,7 +86,9 @@ class Overlay {
   readonly #right: NodeTrees;
   readonly #ranges: readonly string[];
   readonly #differing: LeafPosition[] = [];
-  #hashes = 1;
+  /** The subtrees below the ranges whose hashes a comparison sends, and the leaves whose keys it lists. */
+  #subtrees = 0;
+  readonly #leaves: TreePlace[] = [];
 
   constructor(left: NodeTrees, right: NodeTrees) {
     [this.#left, this.#right] = [left, right];
@@ -98,8 +100,6 @@ class Overlay {
     const rings = left.ringName === right.ringName ? null : ([left.ring, right.ring] as const);
     if (rings === null) for (const range of this.#ranges) this.#descend(range, "");
     const differing = this.#differing;
-    // A comparison asks about each differing key a second time.
-    const more = differing.length === 0 ? 0 : left.sharedWith(right.node).length + differing.length;
     const onlyRight = differing.filter(({ key, range, digits }) => {
       return left.tree(range.name).digest(key, Number.parseInt(digits, 16)) === undefined;
     });
@@ -109,7 +109,18 @@ class Overlay {
     const levels: HashedLevel[] = [{ kind: "root", treeNodes: [root], way: 0, isLeaves: false }];
     if (this.#ranges.length > 0) levels.push(...this.#levelsAlong(choosePath(differing), rings === null));
     const pair = [left.node, right.node] as const;
-    return { pair, rings, shared: root.keys, differing, hashesToFind: this.#hashes + more, levels };
+    const hashesToFind = [this.#hashesSent(left, right), this.#hashesSent(right, left)] as const;
+    return { pair, rings, shared: root.keys, differing, hashesToFind, levels };
+  }
+
+  /** The root, the asker's ranges, subtrees and keys, and each differing key a second time. */
+  #hashesSent(asker: NodeTrees, peer: NodeTrees): number {
+    if (this.#differing.length === 0) return 1;
+    const keys = this.#leaves.reduce(
+      (sum, { range, digits }) => sum + asker.tree(range).countUnder(digits),
+      0,
+    );
+    return 1 + asker.sharedWith(peer.node).length + this.#subtrees + keys + this.#differing.length;
   }
 
   #both<Value>(read: (side: NodeTrees) => Value): readonly [Value, Value] {
@@ -125,13 +136,13 @@ class Overlay {
     const [left, right] = this.#both((side) => side.tree(range).hash(digits));
     if (left === right) return;
     if (this.#isLeaf(range, digits)) {
-      this.#hashes += this.#left.tree(range).countUnder(digits);
+      this.#leaves.push({ range, digits });
       for (const { place, hashes } of this.#keysUnder(range, digits))
         if (hashes[0] !== hashes[1]) this.#differing.push(place);
       return;
     }
     for (const child of childrenOf(digits)) {
-      this.#hashes += 1;
+      this.#subtrees += 1;
       this.#descend(range, child);
     }
   }

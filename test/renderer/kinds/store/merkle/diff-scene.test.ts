@@ -10,6 +10,7 @@ import { placeOfKey, type TreePlace } from "../../../../../shared/kinds/store/tr
 import { dottedCopiesAt } from "../../../../../shared/kinds/store/trace/replicas/key-history.ts";
 import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../../../shared/trace/state/model.ts";
+import { ownTrees, treeFalsehoods } from "../../../../shared/improvised/replicas/trees.ts";
 import { onlyComparisons, Watched } from "../../../../shared/kinds/store/trace/divergence/watched.ts";
 import { DrivenLab } from "../../../../shared/simulation/lab/driven-lab.ts";
 
@@ -102,18 +103,36 @@ it("a repair of the chosen key does not hide a newer difference in another", () 
   expect(captions).toEqual(["They agree on this key.", "Comparing 5 hashes finds it."]);
 });
 
-it("finds a key that differs beside its versions", () => {
-  const watched = Watched.of(["A", "B", "C"], onlyComparisons);
-  watched.fill(3);
-  const { all } = watched.eventLog;
-  const event = all.findLast(({ node, name }) => node === "C" && name === "stored")!;
-  const merkle = { ...(event.detail!["merkle"] as object), keys: [[event.key!, ["f".repeat(32), 99]]] };
-  const eventLog = EventLog.of(all.with(event.id - 1, { ...event, detail: { ...event.detail, merkle } }));
+it("finds a key that differs in its context alone", async () => {
+  const lab = new DrivenLab();
+  const replication = { conflicts: { clock: "last-write-wins" } } as const;
+  await lab.call("cluster.new", { nodes: 3, preset: "lab", replication });
+  await lab.call("link.set", { from: "node-3", to: "node-1", settings: { blocked: true } });
+  await lab.call("link.set", { from: "node-3", to: "node-2", settings: { blocked: true } });
+  // The first write loses against the second. Only the context of node-3 keeps its dot.
+  await lab.call("data.put", { node: "node-3", key: "clock", value: "noon", w: 1, context: {} });
+  await lab.pass(50);
+  await lab.call("data.put", { node: "node-1", key: "clock", value: "six", context: {} });
+  await lab.pass(100);
+  const eventLog = EventLog.of(lab.recorded());
+  expect(treeFalsehoods(eventLog, ownTrees(lab))).toEqual([]);
   const scene = sceneIn(eventLog, null);
-  expect([scene.diff.pair, scene.sentences[0]]).toEqual([["A", "C"], "1 of 3 shared keys differs."]);
+  expect([scene.diff.pair[1], scene.sentences[0]]).toEqual(["node-3", "1 of 1 shared key differs."]);
   expect(keyVerdict(eventLog, scene)).toBe(
     "the versions are equal, but contexts or idempotency records differ",
   );
+});
+
+it("falls back while a node has too many keys to report", () => {
+  const watched = Watched.of(["A", "B", "C"], onlyComparisons);
+  watched.fill(3);
+  const { all } = watched.eventLog;
+  const event = all.findLast(({ node, name }) => node === "A" && name === "stored")!;
+  const detail = { ...event.detail, merkle: { number: 99, tooMany: true } };
+  expect(sceneIn(EventLog.of(all.with(event.id - 1, { ...event, detail })), null)).toEqual({
+    node: "A",
+    lack: "too many keys",
+  });
 });
 
 it("says that nodes with different rings decline to compare", async () => {

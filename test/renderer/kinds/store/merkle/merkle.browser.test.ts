@@ -72,9 +72,16 @@ describe("the Merkle diff", () => {
     await view()
       .getByRole("toolbar", { name: / of d…/ })
       .waitFor();
+    await button("Leave this comparison").click();
+    await view()
+      .getByRole("button", { name: /^The root: equal/ })
+      .waitFor();
     await view().getByLabel("Other replica").selectOption("node-3");
     await button("Compare now").click();
     await view().getByText("One hash was enough.").waitFor();
+    await real.running.call("hand.set", { on: true });
+    await button("Make these two differ").and(page.locator("[aria-disabled=true]")).waitFor();
+    await real.running.call("hand.set", { on: false });
     expect(axe.found).toEqual([]);
     expect(complaints).toEqual([]);
   });

@@ -8,9 +8,11 @@ import { episodeSource } from "../../../../../shared/pictures/part/episode.ts";
 import { storyOfPart } from "../../../../../shared/pictures/part/story.ts";
 import { Causality } from "../../../../../shared/trace/order/causality.ts";
 import { EventLog } from "../../../../../shared/trace/event-log.ts";
+import { modelAt } from "../../../../../shared/trace/state/model.ts";
+import { type TreeDiff, treeDiffAt } from "../../../../../shared/kinds/store/trace/divergence/tree-diff.ts";
 import { layoutFlaws, wordsOf } from "../../../improvised/episodes/check.ts";
 import { measure } from "../../../improvised/labels/measure.ts";
-import { onlyComparisons, Watched } from "../trace/divergence/watched.ts";
+import { onlyComparisons, pair, Watched } from "../trace/divergence/watched.ts";
 import { textsOf } from "./pictures.ts";
 
 function exported(eventLog: EventLog, title: string) {
@@ -99,12 +101,15 @@ describe("the page and the slide", () => {
     );
     watched.fill(40);
     watched.writeWithout("C", ["key-7"]);
+    const trees = treeDiffAt(watched.eventLog, modelAt(watched.eventLog, null), pair("A", "C")) as TreeDiff;
+    const roots = trees.levels[0]!.treeNodes[0]!.hashes;
     if (way === "read") watched.lab.get("A", "key-7");
     else watched.compare("A", "C");
     watched.lab.run(5_000);
     for (const text of exported(watched.eventLog, "Repair").texts) {
       expect(text).toContain("A and C differed in 1 of 40 keys");
       expect(text).toMatch(/15 of 16 equal.* key-7 A: new C: old/);
+      expect(text).toContain(roots.map((hash) => hash.slice(0, 4)).join(" "));
     }
   });
 });

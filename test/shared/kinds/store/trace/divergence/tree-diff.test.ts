@@ -23,20 +23,29 @@ function withStaleKeys(nodes: string, keys: number, stale: readonly string[]): W
 }
 
 it.each([
-  ["ABC", 5, ["key-1"]],
-  ["ABC", 700, ["key-7"]],
-  ["ABC", 100, ["key-7", "key-8", "only-at-A"]],
-  ["ABCDE", 400, Array.from({ length: 12 }, (_, number) => `key-${number}`)],
-])("the trees of %s with %i keys foretell what a comparison sends and finds", (nodes, keys, stale) => {
-  const watched = withStaleKeys(nodes, keys, stale);
-  const before = diffIn(watched.eventLog) as TreeDiff;
-  watched.compare("A", "C");
-  watched.lab.run(2_000);
-  const { hashes, keys: repaired } = exchangesAt(watched.eventLog, null, 1)[0]!.ended!;
-  expect(before.differing.map(({ key }) => key).sort()).toEqual(repaired.toSorted());
-  expect(before.hashesToFind).toBe(hashes);
-  expect(diffIn(watched.eventLog)).toMatchObject({ differing: [], shared: before.shared, hashesToFind: 1 });
-});
+  ["ABC", 5, 0, ["key-1"]],
+  ["ABC", 700, 0, ["key-7"]],
+  ["ABC", 100, 0, ["key-7", "key-8", "only-at-A"]],
+  ["ABC", 100, 1, ["key-7", "key-8", "only-at-A"]],
+  ["ABCDE", 0, 1, Array.from({ length: 12 }, (_, number) => `key-${number}`)],
+  ["ABCDE", 400, 0, Array.from({ length: 12 }, (_, number) => `key-${number}`)],
+])(
+  "the trees of %s with %i keys predict what a comparison from side %i sends and finds",
+  (nodes, keys, side, stale) => {
+    const watched = withStaleKeys(nodes, keys, stale);
+    const before = diffIn(watched.eventLog) as TreeDiff;
+    watched.compare(AC[side]!, AC[1 - side]!);
+    watched.lab.run(2_000);
+    const { hashes, keys: repaired } = exchangesAt(watched.eventLog, null, 1)[0]!.ended!;
+    expect(before.differing.map(({ key }) => key).sort()).toEqual(repaired.toSorted());
+    expect(before.hashesToFind[side]).toBe(hashes);
+    expect(diffIn(watched.eventLog)).toMatchObject({
+      differing: [],
+      shared: before.shared,
+      hashesToFind: [1, 1],
+    });
+  },
+);
 
 it("a keyframe gives the trees of the whole recording, wherever the cursor has been", () => {
   const watched = withStaleKeys("ABC", 60, ["key-7"]);
@@ -71,9 +80,9 @@ const changed = (change: (report: object) => unknown) => {
 describe("no hash is shown", () => {
   it.each([
     ["is missing", () => undefined],
-    ["is no object", () => 7],
+    ["is not an object", () => 7],
     ["has a row without a size", (report: object) => ({ ...report, keys: [["key-1", ["0".repeat(32)]]] })],
-    ["has a digest that is none", (report: object) => ({ ...report, keys: [["key-1", ["xyz", 9]]] })],
+    ["has a malformed digest", (report: object) => ({ ...report, keys: [["key-1", ["xyz", 9]]] })],
     [
       "has an impossible ring",
       (report: object) => ({ ...report, ring: { nodes: ["C"], n: 3, virtualNodes: 1e9 } }),
