@@ -488,6 +488,7 @@ export type CommandName =
   | "experiment.run"
   | "experiment.scenario"
   | "experiment.start"
+  | "faults.end"
   | "hand.answer"
   | "hand.cancel"
   | "hand.continue"
@@ -969,6 +970,11 @@ export type CommandParams = {
   "experiment.run": { column: number };
   "experiment.scenario": { column: number };
   "experiment.start": { from: { session: string } | { scenario: string }; settings: readonly string[] };
+  /**
+   * Ends all faults of links, disks and clocks, resumes paused nodes, and starts those that are down. The load and the
+   * capacity stay. Resolves when the nodes serve; `failures` lists those whose faults could not be ended.
+   */
+  "faults.end": Record<string, never>;
   "hand.answer": { request: number };
   "hand.cancel": Record<string, never>;
   "hand.continue": {
@@ -1362,6 +1368,8 @@ export interface CommandResults
   "partition.make": Record<string, never>;
   "partition.heal": Record<string, never>;
   "rule.end": Record<string, never>;
+  /** `failures` has the nodes that did not start, or kept a fault for another reason. */
+  "faults.end": { hadFaults: boolean; failures: { node: string; message: string }[] };
   /** The action that was undone, and how things stand now; null when there was nothing to undo. */
   undo: { undone: string | null; now: string | null };
   "data.put": DataAnswer;
@@ -2544,6 +2552,7 @@ export type LabState = {
               | "experiment.run"
               | "experiment.scenario"
               | "experiment.start"
+              | "faults.end"
               | "hand.answer"
               | "hand.cancel"
               | "hand.continue"
@@ -2763,6 +2772,7 @@ export type LabState = {
           | "experiment.run"
           | "experiment.scenario"
           | "experiment.start"
+          | "faults.end"
           | "hand.answer"
           | "hand.cancel"
           | "hand.continue"

@@ -18,9 +18,8 @@ export function labOf(state: LabStore): Lab {
   const lab = labAtChoice(state);
   if (lab === null) return noLab;
   const faults = standingFaults(state.eventLog, choiceMoment(state));
-  const disks = faults.flatMap((fault) => (fault.kind === "disk" ? [fault.node] : []));
   const wrongClocks = faults.flatMap((fault) => (fault.kind === "clock" ? [fault.node] : []));
-  return { ...lab, brokenDisks: [...new Set(disks)], wrongClocks, choiceProblem: choiceProblem(state) };
+  return { ...lab, wrongClocks, choiceProblem: choiceProblem(state) };
 }
 
 /** The features that an action needs are those of its commands. */
@@ -61,10 +60,9 @@ export async function perform({
   problem,
   ask,
   calls,
-  note,
-}: Pick<Action, "problem" | "ask" | "calls" | "note">): Promise<void> {
+}: Pick<Action, "problem" | "ask" | "calls">): Promise<void> {
   if (problem !== null) tellProblem(problem);
-  else if (ask === undefined || (await confirm(ask))) await act(calls, note);
+  else if (ask === undefined || (await confirm(ask))) await act(calls);
 }
 
 /** The possible actions on a target as menu entries, with a line between groups. */

@@ -7,13 +7,13 @@ import { refusalIn } from "../../shared/contract/needs.ts";
 import { type LinkSettings, type NodeStatus, restingLink } from "../../shared/contract/state.ts";
 import type { MenuCall } from "../../shared/faults/row.ts";
 import { type FaultCommand, faultMenus } from "../../shared/faults/table.ts";
-import { listed } from "../../shared/text/listed.ts";
 import { isImpaired, pairName } from "../base/nodes.ts";
 import { kindWith } from "../base/kind-views.ts";
 
 type CallOf<Name extends CommandName> = { readonly command: Name; readonly params: CommandParams<Name> };
 type Acts =
   | FaultCommand
+  | "faults.end"
   | Exclude<Extract<CommandName, `${"raft" | "hand" | "zone"}.${string}`>, "hand.steps" | "hand.continue">;
 export type Call = { [Name in Acts]: CallOf<Name> }[Acts];
 
@@ -47,8 +47,6 @@ export interface Action {
   readonly problem: string | null;
   /** Present when the problem is that a joined cluster refuses the action. Menus then show it with that sentence. */
   readonly refusal?: string;
-  /** Shown afterwards, when the result may surprise. */
-  readonly note?: string;
   readonly calls: readonly Call[];
 }
 
@@ -59,8 +57,6 @@ export const isResume = ({ calls }: Action): boolean =>
 export interface Lab extends Pick<LabState, "nodes" | "links" | "isSimulated" | "joined"> {
   readonly cluster?: LabState["cluster"];
   readonly partition?: LabState["partition"];
-  /** The nodes whose disks have a fault. */
-  readonly brokenDisks?: readonly string[];
   /** The nodes whose wall clocks are wrong. */
   readonly wrongClocks?: readonly string[];
   /** Why no action is possible at the step that is shown. */
@@ -499,20 +495,10 @@ function networkActions(lab: Lab): readonly Action[] {
   ];
 }
 
-function healActions({ nodes, links, brokenDisks = [] }: Lab): readonly Action[] {
+function healActions({ links }: Lab): readonly Action[] {
   const isCut = links.some(({ settings }) => settings.blocked);
   const isSlow = links.some(({ settings }) => isImpaired(settings));
   const heal: Call = { command: "partition.heal", params: isSlow ? { all: true } : {} };
-  const network = isCut || isSlow ? [heal] : [];
-  // A paused process cannot take a command.
-  const paused = brokenDisks.filter((node) => nodes.find(({ id }) => id === node)?.status !== "running");
-  const disks = brokenDisks
-    .filter((node) => !paused.includes(node))
-    .map((node): Call => ({ command: "disk.fault", params: { node, fault: { kind: "heal" } } }));
-  const left =
-    paused.length === 0
-      ? null
-      : `Resume ${listed(paused)} first: the disk of a paused node cannot be healed.`;
   return [
     {
       id: "fault.heal",
@@ -522,7 +508,7 @@ function healActions({ nodes, links, brokenDisks = [] }: Lab): readonly Action[]
       keys: "H",
       keywords: "unblock mend reconnect",
       isHarmless: true,
-      problem: network.length > 0 ? null : "No link is blocked, slow or lossy.",
+      problem: isCut || isSlow ? null : "No link is blocked, slow or lossy.",
       calls: [heal],
     },
     {
@@ -536,15 +522,14 @@ function healActions({ nodes, links, brokenDisks = [] }: Lab): readonly Action[]
       calls: [{ command: "partition.heal", params: {} }],
     },
     {
-      id: "partition.heal-all",
-      title: "Heal everything: network and disks",
-      label: "Heal everything: network and disks",
+      id: "faults.end",
+      title: "End all faults",
+      label: "End all faults",
       group: "network",
-      keywords: "mend reset links latency loss",
+      keywords: "heal everything restore recover start resume nodes disks clocks",
       isHarmless: true,
-      problem: network.length + disks.length > 0 ? null : (left ?? "No link and no disk has a fault."),
-      ...(left !== null && { note: left }),
-      calls: [...network, ...disks],
+      problem: null,
+      calls: [{ command: "faults.end", params: {} }],
     },
   ];
 }

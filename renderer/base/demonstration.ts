@@ -104,7 +104,7 @@ export function goToRow(row: OutlineRow): void {
 export const choiceMoment = ({ step }: Pick<LabStore, "step"> = labStore.getState()): TimeMs | null =>
   step?.at ?? null;
 
-const choices = /^(data\.|raft\.|merkle\.compare$|hand\.(deliver|drop|duplicate|passTime))/;
+const choices = /^(data\.|raft\.|faults\.end$|merkle\.compare$|hand\.(deliver|drop|duplicate|passTime))/;
 
 /** Whether a command would be a step of a demonstration. */
 export const isChoice = (command: CommandName): boolean =>

@@ -1,6 +1,5 @@
-/** Kill, Pause, Restart and Heal. Each acts at once when it is clear on what, and otherwise offers a choice. */
+/** Kill, Pause, Restart and the buttons that end faults. Each acts at once when it is clear on what, and otherwise offers a choice. */
 import { useCallback, useRef } from "react";
-import { standingFaults } from "../../shared/trace/faults/in-force.ts";
 import { actionOf, perform } from "../actions/act.ts";
 import { type Action, isResume } from "../actions/actions.ts";
 import { openForm } from "../actions/disk-commands.ts";
@@ -107,27 +106,29 @@ export function NodeButton({ id }: { readonly id: keyof typeof labels }) {
 const network = { kind: "network" } as const;
 
 export function HealButton() {
-  const hasBrokenDisk = useLab((state) =>
-    standingFaults(state.eventLog, choiceMoment(state)).some(({ kind }) => kind === "disk"),
-  );
   useChangesOfLab();
   const noFaults = useRefusal("partition.make");
   const heal = actionOf(network, "fault.heal");
-  const all = actionOf(network, "partition.heal-all");
   return (
     <ActOrChoose
-      label="Heal"
-      action={hasBrokenDisk ? null : heal}
-      refusal={hasBrokenDisk || heal.problem === null ? null : noFaults}
-      entries={() => [
-        {
-          label: heal.label,
-          keys: heal.keys,
-          disabled: heal.problem !== null,
-          run: () => void perform(heal),
-        },
-        { label: all.label, run: () => void perform(all) },
-      ]}
+      label="Heal network"
+      action={heal}
+      refusal={heal.problem === null ? null : noFaults}
+      entries={() => []}
     />
+  );
+}
+
+export function EndFaultsButton() {
+  useChangesOfLab();
+  const end = actionOf(network, "faults.end");
+  return (
+    <Tooltip text="Ends link, disk, clock and process faults. The load and the capacity stay.">
+      <Button aria-label={end.label} problem={end.refusal} onClick={() => void perform(end)}>
+        <span>
+          End all<span> faults</span>
+        </span>
+      </Button>
+    </Tooltip>
   );
 }

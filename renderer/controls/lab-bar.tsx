@@ -1,5 +1,5 @@
 /** The row above the timeline: the cluster, what can be done to it, and the faults in force. */
-import { useEffect, useLayoutEffect, useState } from "react";
+import { type ReactNode, useEffect, useLayoutEffect, useState } from "react";
 import { useShownFaults } from "../actions/use-faults.ts";
 import { chipLabel, type ShownFault } from "../actions/zone-faults.ts";
 import { registerCommands } from "../base/commands.ts";
@@ -19,7 +19,7 @@ import { useSize } from "../base/ui/use-size.ts";
 import { plural } from "../base/format.ts";
 import { ClusterMenu } from "./cluster-menu.tsx";
 import { useClusterWords } from "./describe-cluster.ts";
-import { HealButton, NodeButton } from "./fault-buttons.tsx";
+import { EndFaultsButton, HealButton, NodeButton } from "./fault-buttons.tsx";
 import { FaultMenu } from "./fault-menu.tsx";
 import { LoadMenu } from "./load-menu.tsx";
 import styles from "./lab-bar.module.css";
@@ -63,7 +63,7 @@ function LiveBar() {
         <HealButton />
       </div>
       <div className={styles["rest"]}>
-        <ChipRow faults={faults} />
+        <ChipRow faults={faults}>{faults.length > 0 && <EndFaultsButton />}</ChipRow>
         {buttons?.Last ? <buttons.Last /> : <PaceChoice />}
       </div>
     </section>
@@ -133,8 +133,14 @@ function RequestButton({ form, label }: { readonly form: FormName; readonly labe
 
 const chipsMax = 8;
 
-/** The faults in force in one row. Those that do not fit are behind a button. */
-function ChipRow({ faults }: { readonly faults: readonly ShownFault[] }) {
+/** The faults in force in one row. Those that do not fit beside the children are behind a button. */
+function ChipRow({
+  faults,
+  children,
+}: {
+  readonly faults: readonly ShownFault[];
+  readonly children?: ReactNode;
+}) {
   const [row, size] = useSize<HTMLDivElement>();
   // For each content and width, chips are taken away one by one until the row fits. That ends before it is painted.
   const layout = [size?.width, size?.em, ...faults.map(chipLabel)].join("\n");
@@ -153,7 +159,7 @@ function ChipRow({ faults }: { readonly faults: readonly ShownFault[] }) {
     </button>
   );
   return (
-    <div ref={row} className={styles["chips"]} data-few={faults.length <= 2}>
+    <div ref={row} className={styles["chips"]} data-few={faults.length <= 2} data-several={faults.length > 1}>
       <FaultChips isRow label="Faults in force" faults={faults.slice(0, count)} />
       {/* An open list stays while the row is fitted again. */}
       {(more > 0 || isOpen) && (
@@ -161,6 +167,7 @@ function ChipRow({ faults }: { readonly faults: readonly ShownFault[] }) {
           <FaultChips label="More active faults" faults={faults.slice(count)} />
         </Popover>
       )}
+      {children}
     </div>
   );
 }

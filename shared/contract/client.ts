@@ -52,6 +52,7 @@ const lasting: readonly CommandName[] = [
   "cluster.new",
   "cluster.join",
   "cluster.resume",
+  "faults.end",
   "hand.continue",
   "hand.steps",
   "merkle.differ",

@@ -318,6 +318,11 @@ export const commandSchemas = {
   }),
   /** Unblocks every link. With `all`, latency, loss, duplication and reordering end too. */
   "partition.heal": z.object({ all: z.boolean().optional() }),
+  /**
+   * Ends all faults of links, disks and clocks, resumes paused nodes, and starts those that are down. The load and the
+   * capacity stay. Resolves when the nodes serve; `failures` lists those whose faults could not be ended.
+   */
+  "faults.end": empty,
   /** Kills all nodes of a zone. Undo restarts them in one step. */
   "zone.kill": zone,
   /** Pauses all running nodes of a zone. */
@@ -531,6 +536,8 @@ export interface CommandResults
   "partition.make": Record<string, never>;
   "partition.heal": Record<string, never>;
   "rule.end": Record<string, never>;
+  /** `failures` has the nodes that did not start, or kept a fault for another reason. */
+  "faults.end": { hadFaults: boolean; failures: { node: string; message: string }[] };
   /** The action that was undone, and how things stand now; null when there was nothing to undo. */
   undo: { undone: string | null; now: string | null };
   "data.put": DataAnswer;

@@ -400,6 +400,8 @@ export const labEvents = {
     nodes: texts,
     running: optional(texts),
   },
+  /** The lab ends all faults at once. The usual events follow, for the network and for these `nodes`. */
+  "end-faults": { nodes: texts },
   /** From now on, each message between nodes of different zones takes `ms` longer. */
   "zone-latency": { ms: number },
   /** Settings that apply from the next start of the node on. Without `node`, they apply to all nodes. */
@@ -660,6 +662,7 @@ export const labNotes = [
   "client-request",
   "client-times",
   "demonstration",
+  "end-faults",
   "load-skipped",
   "waiting",
   "waiting-ended",

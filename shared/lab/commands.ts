@@ -6,6 +6,7 @@ import { clientIn, isSameClient } from "../overload/client-settings.ts";
 import { plural } from "../text/phrases.ts";
 import { kindHandlers, listKinds } from "../kinds/labs.ts";
 import type { LabCluster } from "./cluster.ts";
+import { endFaults } from "./end-faults.ts";
 import { handHandlers } from "./hand-commands.ts";
 import { checkOptions } from "./needs.ts";
 import { networkHandlers } from "./network/network-commands.ts";
@@ -26,6 +27,14 @@ export function clusterHandlers(cluster: () => LabCluster) {
     ...tempoHandlers(cluster),
     ...handHandlers(cluster),
     ...dataHandlers(cluster),
+    "faults.end": async () => {
+      const running = cluster();
+      const ended = await endFaults(running);
+      if (!ended.hadFaults) running.notify("info", "There is no fault to end.");
+      for (const { message } of ended.failures)
+        running.notify("warning", `Not all faults have ended. ${message}`);
+      return ended;
+    },
     "kind.list": () => ({ kinds: listKinds() }),
     note: ({ text }) => {
       cluster().recorder.lab("note", { text });

@@ -118,7 +118,7 @@ const cluster = (node: string | null, { hosting, streams }: Partial<KindViews>):
   submenu("Zones", ...["kill", "pause", "restart", "isolate", "add"].map((act) => `zone.${act}.*`)),
   submenu("Latency between zones", "zone.latency.*"),
   "fault.heal",
-  "partition.heal-all",
+  "faults.end",
   "-",
   ...kinds.flatMap(({ menuBar }) => menuBar?.(node) ?? []),
 ];

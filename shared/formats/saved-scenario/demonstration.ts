@@ -120,6 +120,9 @@ function repetitionOf(all: readonly RecordedEvent[], begins: readonly Moment[], 
   const held = endingHeld(parts, spread.at(-1)!.at + 0.5);
   const timed = withEarlyHolds(held, spread);
   const endsInFlight = !endsHeld(parts.events) && !timed.includes(held.at(-1)!);
+  const endings = new Set<number | undefined>(
+    events.flatMap((event) => (isLab(event, "end-faults") ? event.id : [])),
+  );
   const acts = timed.flatMap((each, index): Act[] => {
     const [from, to] = [each, timed[index + 1]].map((one) =>
       lowerBound(spread, ({ at }) => at < (one?.at ?? Infinity)),
@@ -137,6 +140,8 @@ function repetitionOf(all: readonly RecordedEvent[], begins: readonly Moment[], 
       if (action.name === "hold") return { ...common, action, pace: paceOfHold(all, moment) };
       if (isDataAction(action))
         return { ...common, action, request: callOf(action, parts.clients.requestOf(each)) };
+      if (endings.has(begins[common.step - 1]?.id) && mayEndFault(action))
+        return { ...common, action, endsAllFaults: true };
       if (performerOf(action, parts.cluster.kind) !== null) return { ...common, action };
       throw unrepeatable(`The lab cannot repeat "${describeAction(action)}".`);
     });
@@ -155,6 +160,9 @@ function repetitionOf(all: readonly RecordedEvent[], begins: readonly Moment[], 
     tellsWaiting: !endsInFlight && all.some((event) => isLab(event, "waiting")),
   };
 }
+
+const mayEndFault = (action: Action): boolean =>
+  isOfNetwork(action) || ["resume", "restart", "disk", "clock"].includes(action.name);
 
 const stepAt = (moment: Moment, begins: readonly Moment[]): number =>
   lowerBound(begins, (begin) => timeOrder(begin, moment) <= 0);

@@ -36,6 +36,8 @@ export interface Proxies {
   follow(links: Pick<LinkTable, "outgoing">): void;
   /** Applies and records the fault. Returns the result of its command. */
   apply(action: ConnectionAction, recorder: LabRecorder, links: Pick<LinkTable, "settings">): object;
+  /** Whether one of these faults was begun and not ended. */
+  hasFaults(): boolean;
   /** Ends all these faults. */
   heal(recorder: LabRecorder): void;
 }
@@ -72,6 +74,16 @@ export class Network {
 
   get partition(): PartitionState | null {
     return this.#links.partition;
+  }
+
+  /** Whether `heal(true)` has anything to end. */
+  get hasFaults(): boolean {
+    return (
+      this.partition !== null ||
+      this.#rules.all.length > 0 ||
+      this.#proxies?.hasFaults() === true ||
+      this.#links.list().some(({ settings }) => Object.keys(faultsOf(settings)).length > 0)
+    );
   }
 
   settings(from: string, to: string): LinkFaults {

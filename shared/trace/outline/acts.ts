@@ -203,6 +203,8 @@ function otherAct(event: RecordedEvent, node: string): Act | null {
       return { kind: "note", title: `The lab lost its connection to ${node}` };
     case "zone-latency":
       return { kind: "note", title: `Latency between zones: ${duration(detail.ms ?? 0)}` };
+    case "end-faults":
+      return fault("All faults ended", { ends: [] });
     case "zone-fault":
       // Its parts begin and end the faults.
       return fault(capitalised(zoneFaultLabel(detail)), { ends: [] });

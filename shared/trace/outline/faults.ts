@@ -97,6 +97,8 @@ export class Faults {
   readonly #zoneParts: Table<string, string>;
   /** By row, while it expects such an event. */
   readonly #zoneRows: Table<string, Listed>;
+  /** The row of the latest "end-faults", until a fault begins. Each end of a fault is a part of it. */
+  readonly #ending: Cell<Listed | null>;
 
   /** `first` is the session's first event. */
   constructor(
@@ -127,6 +129,7 @@ export class Faults {
     this.#isScenario = journal.cell(false);
     this.#zoneParts = journal.table();
     this.#zoneRows = journal.table();
+    this.#ending = journal.cell<Listed | null>(null);
   }
 
   get count(): number {
@@ -216,7 +219,9 @@ export class Faults {
   add(event: RecordedEvent, act: Act): string {
     for (const id of this.#end(act.ends ?? [], event.at)) this.#endedBy(id, event, act);
     const ofZone = this.#joinedToZone(event);
-    const listed = ofZone ?? this.#joined(event, act) ?? this.#listed(event, act);
+    const listed =
+      ofZone ?? this.#joinedToEnding(event, act) ?? this.#joined(event, act) ?? this.#listed(event, act);
+    if (isLab(event, "end-faults")) this.#ending.value = listed;
     const { id } = (this.#latest.value = listed);
     if (isLab(listed.events[0]!, "heal")) this.#nameHeal(id);
     this.#changes.takeAct(event, act, id, this.#rows.titleOf(id) ?? act.title);
@@ -255,6 +260,26 @@ export class Faults {
       events: listed.events.map((each) => each.id),
     }));
     return listed;
+  }
+
+  #joinedToEnding(event: RecordedEvent, act: Act): Listed | null {
+    const ending = this.#ending.value;
+    if (ending === null || act.kind !== "fault") return null;
+    const { nodes = [] } = detailOf(ending.events[0], "end-faults");
+    const node = fieldOf(event, "node");
+    // One node may fail to start before the others have been restarted.
+    if (isExit(event) && nodes.includes(node!)) return null;
+    const isPart =
+      isRecovery(event, act) &&
+      !isLab(event, "end-faults", "zone-fault", "connected") &&
+      !ending.events.some((each) => isLab(each, "restart") && fieldOf(each, "node") === node);
+    if (!isPart) return (this.#ending.value = null);
+    const events = [...ending.events, event];
+    this.#rows.change(ending.id, (row) => ({
+      ...reaching(row, event.at),
+      events: events.map(({ id }) => id),
+    }));
+    return (this.#ending.value = { id: ending.id, events, last: event });
   }
 
   #nameHeal(id: string): void {

@@ -60,6 +60,8 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       const end = attempts.at(-1)?.error === undefined ? "succeeded" : "failed";
       return `The request “${sentTitle(event)}” ${end} after ${duration(detail.ms ?? 0)} and ${plural(attempts.length, "attempt")}.`;
     }
+    case "end-faults":
+      return "The lab began to end all faults.";
     case "load-skipped":
       return describeUnsent(detail.count ?? 0);
     case "settings":

@@ -176,15 +176,6 @@ describe("healing", () => {
   it("the network ends latency and loss too", () => {
     expect(calls(network, lossy, "fault.heal")).toEqual([healAll]);
   });
-
-  it("everything ends the faults of disks too, and says which it cannot end", () => {
-    expect(calls(network, { ...lossy, brokenDisks: ["node-2"] }, "partition.heal-all")).toEqual([
-      healAll,
-      { command: "disk.fault", params: { node: "node-2", fault: { kind: "heal" } } },
-    ]);
-    const paused = actionsFor(network, { ...withStatus("paused"), brokenDisks: ["node-2"] });
-    expect(paused.find(({ id }) => id === "partition.heal-all")?.problem).toMatch(/^Resume node-2 first/);
-  });
 });
 
 describe("in a joined cluster", () => {

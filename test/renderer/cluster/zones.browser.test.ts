@@ -46,7 +46,7 @@ it("starts a cluster with zones, and treats the loss of one as one fault", async
   // Nothing that node-2 sends arrives, so its replicas do not count.
   await running.call("partition.make", { kind: "one-way", node: "node-2" });
   await map.getByText("Every key still has at least 2 of its 3 replicas within reach.").waitFor();
-  await real.button("Heal").click();
+  await real.button("Heal network").click();
   await map.getByText("If any zone is lost").waitFor();
 
   await real.button("Kill").click();

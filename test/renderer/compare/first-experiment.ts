@@ -14,7 +14,7 @@ export async function cutUnderLoad(page: Page, wait: (isCut: boolean) => Promise
   await wait(false);
   await partition(page);
   await wait(true);
-  await inToolbar(page, "Heal");
+  await inToolbar(page, "Heal network");
   await wait(false);
   await loadMenu(page).click();
   await page.getByRole("menuitem", { name: "Stop the load" }).click();

@@ -73,7 +73,7 @@ describe("the lab bar", () => {
       .toEqual(["node-1milk{node-1: 2}", "node-2milk{node-1: 2}", "node-3eggs{node-1: 1, node-3: 1}"]);
     await axe.look("key", '[data-part="inspector"]');
 
-    await press("Heal");
+    await press("Heal network");
     await hasChips();
     await running.untilAlive(["node-1", "node-2", "node-3"]);
     await inspector().getByRole("button", { name: "Read cart" }).click();
@@ -121,9 +121,9 @@ describe("the lab bar", () => {
     await inspector().getByRole("heading", { name: "node-3" }).waitFor();
   });
 
-  it("ends exactly the fault of a chip, folds chips that do not fit, and heals disks too", async () => {
+  it("ends exactly the fault of a chip, folds chips that do not fit, and ends all at once", async () => {
     const { page, running } = real;
-    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.setViewportSize({ width: 1440, height: 720 });
     const { height } = (await bar().boundingBox())!;
     await running.call("link.set", { from: "node-1", to: "node-2", settings: { blocked: true, loss: 0.25 } });
     await running.call("partition.make", { kind: "isolate", node: "node-3" });
@@ -144,7 +144,7 @@ describe("the lab bar", () => {
 
     await press("End: node-3 cut off");
     await expect.poll(blocked).toEqual(["node-1>node-2"]);
-    const more = bar().getByRole("button", { name: /more$/ });
+    const more = bar().getByRole("button", { name: /^(\+\d more|\d faults)$/ });
     // One Escape closes the list, although a tooltip is open in it.
     await more.press("Enter");
     await page.getByRole("tooltip").waitFor();
@@ -164,8 +164,8 @@ describe("the lab bar", () => {
     await form().waitFor({ state: "detached" });
     await press("End: node-1 → node-2 blocked");
     await hasChips("node-1 → node-2: loss 25 %", "node-1: disk slow by 5 ms");
-    await press("Heal");
-    await choose("Heal everything");
+    await press("End all faults");
+    await outlineRow(page, /All faults ended/).waitFor();
     await hasChips();
     expect((await running.acts("disk")).at(-1)?.detail).toEqual({ node: "node-1", heal: true });
   });

@@ -177,7 +177,7 @@ async function injectOtherFaults(): Promise<void> {
         await inMoreFaults(page, "Block or slow links…");
         await typeOver(page.getByLabel("Lost, %"), "25\n");
       },
-      () => inToolbar(page, "Heal"),
+      () => inToolbar(page, "Heal network"),
     ],
     [/Disk of node-3: .*200/, () => onDisk("Slow its disk"), () => onDisk("Heal its disk")],
     [

@@ -36,7 +36,7 @@ async function makeAConflict(page: Page): Promise<void> {
   await write(page, "eggs", { node: 5, w: 1 });
   await written(page, "eggs");
   await pictureOf(page).getByText("in flight").first().waitFor({ state: "detached" });
-  await inToolbar(page, "Heal");
+  await inToolbar(page, "Heal network");
   await conflict(page).click();
   const row = page.getByRole("treeitem", { selected: true });
   await row

@@ -91,7 +91,7 @@ async function readTheClocks(): Promise<void> {
 
 async function healAndResolve(): Promise<void> {
   const { page } = real;
-  await inToolbar(page, "Heal");
+  await inToolbar(page, "Heal network");
   await page.getByRole("treeitem", { name: "Conflict in cart" }).click();
   const cells = page.getByRole("treeitem", { selected: true }).getByRole("table").getByRole("cell");
   await expect.poll(() => cells.allTextContents()).toEqual(["2, decisive", "0", "1", "1, decisive"]);

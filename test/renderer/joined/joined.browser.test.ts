@@ -113,7 +113,7 @@ describe("a joined cluster", () => {
     const outside = await joinOutside();
     const { page } = real;
     const { refusals } = (await real.running.state()).joined!;
-    for (const name of ["Kill", "Pause", "Restart", "Partition", "Heal"])
+    for (const name of ["Kill", "Pause", "Restart", "Partition", "Heal network"])
       expect(await control(name).getAttribute("aria-description"), name).toMatch(/\.$/);
     await control("Partition").hover();
     await page.getByRole("tooltip").getByText("--allow-faults").waitFor({ state: "attached" });

@@ -10,18 +10,22 @@ export function connectionFaultsOf(
   renewAddresses: () => void,
 ): Omit<Proxies, "follow"> {
   let losses = 0;
+  const open = new Set<number>();
   const endLosses = (recorder: LabRecorder, { from, to }: AnswerLoss = {}) => {
     const ids = network()?.endAnswerLosses(from, to) ?? [];
+    if ((from ?? to) === undefined) open.clear();
+    for (const id of ids) open.delete(id);
     if (ids.length > 0) recorder.lab("end-answer-loss", { ids });
   };
   const beginLoss = (recorder: LabRecorder, loss: AnswerLoss) => {
-    losses += 1;
+    open.add((losses += 1));
     recorder.lab("lose-answers", { id: losses, ...withoutAbsent(loss) });
     network()?.loseAnswers(losses, loss);
     // A client may have reached its own node directly so far.
     renewAddresses();
   };
   return {
+    hasFaults: () => open.size > 0,
     heal: endLosses,
     apply({ name, value }, recorder, links) {
       switch (name) {

@@ -13,6 +13,7 @@ import { isHandAction } from "../../../scenario/schema/by-hand.ts";
 import { plural } from "../../../text/phrases.ts";
 import { EventLog } from "../../../trace/event-log.ts";
 import type { LabCluster } from "../../cluster.ts";
+import { endFaults } from "../../end-faults.ts";
 import { sendRequest } from "../../requests.ts";
 import { type Hand, isNamed } from "../hand.ts";
 import { answerFacts, differences, labelsFor, nodeFacts, stampFacts, waitingFacts } from "./facts.ts";
@@ -133,7 +134,8 @@ export class Repeater {
     if (tellsWaiting) this.#hand.relabel(labelsFor(repeated, recorded));
   }
 
-  async #perform({ action, request, partition, pace, isRestored, isOvertaken }: Act): Promise<void> {
+  async #perform(act: Act): Promise<void> {
+    const { action, request, partition, pace, isRestored, isOvertaken, endsAllFaults } = act;
     const [cluster, hand] = [this.#cluster, this.#hand];
     if (isRestored && (action.name === "deliver" || action.name === "drop")) {
       const found = hand.waiting.filter((each) => isNamed(action.value, each))[(action.value.nth ?? 1) - 1];
@@ -141,8 +143,9 @@ export class Repeater {
     }
     if (pace !== undefined && pace !== cluster.tempo.pace)
       await cluster.tempo.setPace(pace, { restored: true });
-    const perform =
-      partition === undefined
+    const perform = endsAllFaults
+      ? endFaults
+      : partition === undefined
         ? performerOf(action, this.#repetition.cluster.kind)
         : onNetwork((network) => network.makePartition(partition));
     const done = request === undefined ? perform!(cluster) : this.#send(request);

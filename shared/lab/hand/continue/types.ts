@@ -52,6 +52,8 @@ export interface Act {
   readonly isRestored?: true;
   /** For the first of the lab's own writes: the event that tells them from the user's. */
   readonly announcement?: LabEventDetails["demonstration"];
+  /** It is a part of "End all faults", which is repeated as a whole. */
+  readonly endsAllFaults?: true;
   /** For one of the lab's own writes that depends on no other. */
   readonly isInBulk?: true;
   /** It was still under way when the next act began. */

@@ -32,7 +32,8 @@ const firstFor = (typed: string) => ranked(offers, typed)[0]?.command.id;
 describe("what the palette offers first", () => {
   it.each([
     ["halves", "partition.halves"],
-    ["heal everything", "partition.heal-all"],
+    ["heal everything", "faults.end"],
+    ["end all", "faults.end"],
     ["theme dark", "theme.dark"],
     ["isolate node-2", "fault.cut.node-2"],
     ["select node-1", "select.node-1"],
@@ -61,7 +62,7 @@ describe("what the palette offers first", () => {
       );
     const traps = [...beginnings].filter((typed) => {
       const first = ranked(offers, typed)[0]?.command;
-      const isFault = first?.group === "Faults" && !/heal|reconnect|copy/.test(first.id);
+      const isFault = first?.group === "Faults" && !/heal|faults\.end|reconnect|copy/.test(first.id);
       return isFault && !(typed.length >= 3 && naming.some((word) => word.startsWith(typed)));
     });
     expect(traps).toEqual([]);

@@ -31,7 +31,7 @@ export function testCluster(visits: Visits): void {
     await page.getByText("1 of 1 shared key differs.").waitFor();
     expect(await controls(page).innerText()).toMatch(/^Simulated[^]*nodes 4, 5 cut off[^]*node-3 killed/);
 
-    await press(page, "Heal");
+    await press(page, "Heal network");
     await press(page, "Restart");
     await page.getByRole("menuitem", { name: "node-3" }).click();
     await labelOf(page, "restarted").waitFor();
