@@ -82,6 +82,8 @@ export class Load {
   #ok = 0;
   #failed = 0;
   #inFlight = 0;
+  /** The number in the latest value, as in "37 pears". It only grows, so no value repeats and hides a lost write. */
+  #amount = 0;
   #due = 0;
   #endBeat: (() => void) | null = null;
 
@@ -127,7 +129,7 @@ export class Load {
   #newGenerator(): Generator {
     const draw = this.#draw;
     const mix = { ...baskets, client: this.#settings.client };
-    return mixGenerator(mix, draw, () => `${draw.between(1, 9)} ${draw.one(goods)}`);
+    return mixGenerator(mix, draw, () => `${(this.#amount += draw.between(1, 9))} ${draw.one(goods)}`);
   }
 
   /** The result returns the time since its last call. */

@@ -60,3 +60,13 @@ it.each([undefined, "all"] as const)(
     expect(lab.state().load.failed > 0).toBe(loadTo === "all");
   },
 );
+
+it("writes no value twice, and records the dots and contexts of its replies", async () => {
+  const events = (await loaded("node.kill")).recorded();
+  const values = events.flatMap((event) => detailOf(event, "request").value ?? []);
+  expect(values.length).toBeGreaterThan(100);
+  expect(new Set(values).size).toBe(values.length);
+  expect(values.at(-1)).toMatch(/^\d{3} [a-z]+$/);
+  const replies = events.filter(({ name }) => name === "reply").map((event) => detailOf(event, "reply"));
+  expect(replies.filter(({ context, versions }) => context && versions)).toHaveLength(300);
+});

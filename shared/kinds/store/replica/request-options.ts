@@ -24,7 +24,7 @@ export class RequestOptions {
 
   note(id: RequestId, request: StoreRequest, at: TimeMs): void {
     if (request.kind !== "data" && request.kind !== "strong") return;
-    if (request.kind === "data" && !isOfLoad(request)) this.#unanswered.add(id);
+    if (request.kind === "data" && !isOfScenarioLoad(request)) this.#unanswered.add(id);
     const detail = request.kind === "data" ? dataDetail(request) : strongDetail(request.asked, request.token);
     if (request.restore !== undefined)
       return void this.#details.set(id, { ...detail, restore: request.restore });
@@ -59,6 +59,10 @@ export class RequestOptions {
 }
 
 const isOfLoad = ({ isLoad, attempt }: DataRequest): boolean => isLoad === true || attempt !== undefined;
+
+/** A scenario's own client keeps its answers. Those of the lab's load are checked from the recording. */
+const isOfScenarioLoad = ({ isLoad, attempt }: DataRequest): boolean =>
+  isLoad !== true && attempt !== undefined;
 
 /** Null for a request without a client that leaves everything to the cluster's settings. */
 function dataDetail(request: DataRequest): Detail | null {

@@ -77,7 +77,7 @@ export const storeEvents = {
      * `isBeforeWrite`: the quorum is that of the read with which a write with a token begins.
      */
     quorum,
-    /** In a lab, except for its load: the context that the client got, and the dots of the versions in the response. */
+    /** In a lab: the context that the client got, and the dots of the versions in the response. */
     context: optional(texts),
     versions: optional(texts),
     /** In a lab, for a causal request: whether the client's session has seen anything by now. */
