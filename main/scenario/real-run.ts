@@ -338,6 +338,9 @@ class Player {
       case "request":
         this.#world.recordRequest(output.request);
         break;
+      case "load":
+        this.#world.recordLoad(output.load);
+        break;
       case "played":
         this.#options.stepSource?.played(output.number, output.answer);
         break;

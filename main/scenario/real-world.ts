@@ -2,6 +2,7 @@
  * A cluster of real processes as a scenario's run uses it: calls, acts, observations, events, and whether it is ready.
  */
 import { LabError } from "../../shared/contract/errors.ts";
+import type { LabEventDetails } from "../../shared/events/names.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
 import { asNodeId } from "../../shared/ids.ts";
 import type {
@@ -176,6 +177,10 @@ export class RealWorld {
 
   recordRequest(request: RequestRecord): void {
     this.#cluster.recorder.lab("client-request", request);
+  }
+
+  recordLoad(load: LabEventDetails["load"]): void {
+    this.#cluster.recorder.lab("load", load);
   }
 
   recordStep(step: StepBegun): void {

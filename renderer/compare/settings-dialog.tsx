@@ -115,7 +115,7 @@ function SettingsForm({
       </div>
       <Problem className={form["failure"]} text={refusal} />
       <p className={form["hint"]}>
-        <WithCode text="Choose a setting, or type the values to change, such as `r=1,w=3` or `hints=false`." />
+        <WithCode text="Choose a setting, or type the values to change, such as `r=1,w=3`, `nodes=6` or `load.rate=15`. The last two draw the load anew, over all nodes." />
       </p>
       <div className={form["hint"]}>
         {[offer.conditions.join(" · "), ...offer.leftOut].map((text) => (

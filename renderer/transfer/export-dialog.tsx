@@ -27,7 +27,7 @@ import { FormDialog } from "../base/ui/form.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { hasWrittenSlides, useSlides } from "../slides/store.ts";
 import { EpisodeLoader } from "./episode-loader.tsx";
-import { copy, type Delivery, exportSession, save } from "./export.ts";
+import { copy, type Delivery, exportSession, save, savesLoad } from "./export.ts";
 import { hasEpisodes, partsOf } from "./parts.ts";
 import { openInPerfetto, perfettoAddress } from "./perfetto.ts";
 import { screenPictures } from "./screen/pictures.ts";
@@ -252,7 +252,7 @@ function useEventChoices(
   const hasHeartbeats = useKind().timeline?.hasHeartbeats === true;
   const [address, setAddress] = useState(perfettoAddress);
   const [chosenCm, setWidthCm] = useState<number | null>(null);
-  const [load, setLoad] = useState(false);
+  const [load, setLoad] = useState(savesLoad);
   return (format) => {
     if (format === "scenario")
       return {

@@ -4,6 +4,7 @@ import { withInnerRows } from "../../shared/explain/episodes/groups.ts";
 import { allFormats, type FormatName } from "../../shared/formats/export/formats.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
+import { isDemonstration } from "../../shared/trace/demonstration/steps.ts";
 import { saveFile } from "../base/host/save.ts";
 import { currentOutline } from "../base/session/use-outline.ts";
 import { labStore } from "../base/store.ts";
@@ -43,6 +44,9 @@ export async function copy(file: Blob): Promise<void> {
     );
   await write();
 }
+
+/** A demonstration is saved without the load, because only then can its file be opened by hand. */
+export const savesLoad = (): boolean => !isDemonstration(currentOutline());
 
 /** A button takes the place of the command's flag. */
 function offeringLoad(text: string): Pick<Toast, "text" | "action"> {

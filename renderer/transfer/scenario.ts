@@ -1,4 +1,4 @@
-/** Saves what was done by hand as a scenario, and plays a scenario file that somebody drops or chooses. */
+/** Saves a session as a scenario, and plays a scenario file that somebody drops or chooses. */
 import { pieceBytes } from "../../shared/contract/transfer.ts";
 import { hasScenarioEnding } from "../../shared/scenario/recognise.ts";
 import { isCodeFile } from "../../shared/text/code-file.ts";
@@ -6,9 +6,9 @@ import { labStore } from "../base/store.ts";
 import { closeToast, showToast, useToasts } from "../base/toasts.ts";
 import { pieceOf } from "../base/host/transfer.ts";
 import { startRun } from "../scenarios/studio.ts";
-import { exportSession, save } from "./export.ts";
+import { exportSession, save, savesLoad } from "./export.ts";
 
-export const saveScenario = (): Promise<boolean> => exportSession("scenario", {}, save);
+export const saveScenario = (): Promise<boolean> => exportSession("scenario", { load: savesLoad() }, save);
 
 /** The code among the files, for a lab that cannot look for it beside the scenario. It travels in one message with that. */
 function codeBeside(scenario: File, files: readonly File[]): Promise<{ name: string; content: string }[]> {

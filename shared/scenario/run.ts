@@ -20,6 +20,7 @@ import { Acts } from "./run/acts.ts";
 import type { AwaitedFault } from "./run/awaited-fault.ts";
 import { ClusterWatch } from "./run/cluster.ts";
 import type { KindWatch } from "./run/kind-watch.ts";
+import { clientAt, clientsOf, loadEventOf, type PlannedLoad } from "./planned-loads.ts";
 import { Planned } from "./run/planned.ts";
 import { type Progress, Steps } from "./run/steps.ts";
 import { Timers } from "./run/timers.ts";
@@ -103,16 +104,18 @@ export class ScenarioRun {
     this.#awaited = dialect.awaitedFaults?.(scenario, this.#acts) ?? [];
     const plan = planOf(scenario, seed);
     const retrying =
-      plan.client &&
-      new RetryingLoad({
-        ...parts,
-        policy: plan.client,
-        seed: seedsOf(seed).loadSeed,
-        mayRepeat: dialect.repeatableWrites?.(scenario, plan) ?? (() => true),
-        record: (request) => emit({ kind: "request", request }),
-      });
+      clientsOf(plan).length === 0
+        ? undefined
+        : new RetryingLoad({
+            ...parts,
+            policyAt: (at) => clientAt(plan, at),
+            seed: seedsOf(seed).loadSeed,
+            mayRepeat: dialect.repeatableWrites?.(scenario, plan) ?? (() => true),
+            record: (request) => emit({ kind: "request", request }),
+          });
     this.#hasClient = retrying !== undefined;
-    this.#planned = new Planned({ ...parts, plan, calm, awaited: this.#awaited, retrying });
+    const loadChanged = (load: PlannedLoad): void => emit({ kind: "load", load: loadEventOf(load) });
+    this.#planned = new Planned({ ...parts, plan, calm, awaited: this.#awaited, retrying, loadChanged });
     this.#ending = new Ending({ ...parts, scenario, client, dialect });
     this.#showsEnding = realTime?.showsEnding ?? false;
   }

@@ -5,6 +5,7 @@
  * was ready.
  */
 import type { Evidence, Outcome, Verdict } from "../checks/types.ts";
+import type { LabEventDetails } from "../events/names.ts";
 import type { Mistake } from "../guard/types.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../ids.ts";
 import type { Attempt, RequestRecord } from "../overload/retrying.ts";
@@ -82,6 +83,8 @@ export type RunOutput =
   | ({ readonly kind: "step" } & StepBegun)
   /** A request of the retrying client has ended. The world records it as event "client-request". There is no answer. */
   | { readonly kind: "request"; readonly request: RequestRecord }
+  /** The load of the plan changes. The world records it as event "load". There is no answer. */
+  | { readonly kind: "load"; readonly load: LabEventDetails["load"] }
   /** Only in an open run: a step has ended. `answer` is that of its last action, if that is a request. */
   | { readonly kind: "played"; readonly number: number; readonly answer: CallAnswer | undefined }
   /**

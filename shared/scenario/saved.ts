@@ -1,5 +1,6 @@
 /** What a run does for a scenario that was saved from a session, so that its events read like those of that session. */
 import { clientPattern } from "../node/key-problems.ts";
+import { clientsOf } from "./planned-loads.ts";
 import type { Scenario } from "./schema.ts";
 
 export const holdsMessages = ({ steps }: Scenario): boolean =>
@@ -12,7 +13,7 @@ export const holdsMessages = ({ steps }: Scenario): boolean =>
 export const isTracedLikeSession = (scenario: Scenario): boolean =>
   scenario.cluster.traceClients === true ||
   holdsMessages(scenario) ||
-  (scenario.planned ?? scenario.load)?.client !== undefined ||
+  clientsOf(scenario.planned ?? scenario.load).length > 0 ||
   scenario.cluster.capacity !== undefined ||
   scenario.steps.some((step) => step.do.some(({ name }) => name === "capacity"));
 

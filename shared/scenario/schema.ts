@@ -161,11 +161,42 @@ const plannedSchema = z.strictObject({
       }),
     )
     .default([]),
-  operations: z.array(z.strictObject({ at: duration, client: z.string(), do: actionSchema })).default([]),
+  operations: z
+    .array(
+      z.strictObject({
+        at: duration,
+        client: z.string(),
+        do: actionSchema,
+        once: z
+          .boolean()
+          .optional()
+          .describe("True: it does not belong to the load, and is sent once, as the request of a step is."),
+      }),
+    )
+    .default([]),
   client: retryPolicySchema
     .optional()
     .describe(
       "The timeout and retries of the puts, gets and deletes among the operations, as in `load.client`.",
+    ),
+  loads: z
+    .array(
+      z.strictObject({
+        at: duration,
+        rate: z.number().min(0).describe("Requests per second, or 0 for a stop."),
+        to: z.literal("running").optional().describe("Paused and dead nodes got no requests."),
+        client: retryPolicySchema
+          .optional()
+          .describe("Replaces the plan's `client` from then on. Without it, each request is sent once."),
+      }),
+    )
+    .refine(
+      (all) => all.every(({ at }, index) => at >= (all[index - 1]?.at ?? 0)),
+      "must be in the order of time",
+    )
+    .optional()
+    .describe(
+      "The changes of the load that made the operations, as saved from a session. The run records them, but they add no requests.",
     ),
   until: duration
     .optional()

@@ -114,12 +114,14 @@ function plannedSource({
   faults,
   operations,
   client,
+  loads,
   until,
   restarts,
   awaitLoss,
 }: NonNullable<Scenario["planned"]>): Fields {
   return given({
     client: clientSource(client),
+    loads: loads?.map((load) => timed({ ...load, client: clientSource(load.client) })),
     faults: isEmpty(faults)
       ? undefined
       : faults.map((fault) => ({
@@ -129,10 +131,11 @@ function plannedSource({
         })),
     operations: isEmpty(operations)
       ? undefined
-      : operations.map(({ at, client, do: action }) => ({
+      : operations.map(({ at, client, do: action, once }) => ({
           at: durationText(at),
           client,
           do: actionSource(action),
+          ...given({ once }),
         })),
     until: until === undefined ? undefined : durationText(until),
     awaitLoss: awaitLoss === undefined ? undefined : durationText(awaitLoss),

@@ -11,7 +11,7 @@ import { watchOf } from "../kinds/dialects.ts";
 import { ScenarioRun } from "../scenario/run.ts";
 import type { RunInput, RunOutput } from "../scenario/run.types.ts";
 import type { KindWatch } from "../scenario/run/kind-watch.ts";
-import type { RecordedEvent } from "../events/event.ts";
+import type { Detail, RecordedEvent } from "../events/event.ts";
 import type { Emitted } from "../node/types.ts";
 import { portableHasher, TraceHash } from "./canonical.ts";
 import { recorded } from "./recorded.ts";
@@ -229,6 +229,9 @@ export class Simulation {
       }
       case "request":
         this.#world.lab("client-request", output.request);
+        break;
+      case "load":
+        this.#world.lab("load", output.load as Detail);
         break;
       case "played":
         throw new RangeError("A simulated run is never open.");

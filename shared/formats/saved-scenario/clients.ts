@@ -46,20 +46,25 @@ export class Clients {
           `The value of ${key} was too long to be recorded. The scenario uses the value's beginning and digest instead.`,
           at,
         );
-      const as = this.#name(nameOf(request));
       const fields = {
         ...(op === "put" && { value: valueOf(request) }),
         ...this.#options(request),
         ...withoutAbsent({ client: callers.nameFor(request) }),
       };
+      if (detail.load === true) {
+        const actions = [{ name: op, value: { node, key, ...fields } } as Action];
+        const step = { at, actions, isLoad: true, request: { answeredAt, keys: [key] } };
+        this.#requests.set(step, request);
+        return step;
+      }
+      const as = this.#name(nameOf(request));
       const action = { name: op, value: { node, key, ...fields, ...this.#context(request), as } } as Action;
       this.#names.set(request, as);
       if (!this.#givers.has(key)) this.#givers.set(key, []);
-      if (reply?.ok === true && detail.load !== true) this.#givers.get(key)!.push(request);
+      if (reply?.ok === true) this.#givers.get(key)!.push(request);
       const step: TimedStep = {
         at,
         actions: [action],
-        isLoad: detail.load === true,
         request: { answeredAt, keys: [key], failure: error === undefined ? undefined : [as, error] },
         expect: answerSeen(as, reply),
       };
@@ -188,7 +193,7 @@ function nameOf(request: Request): string {
   const value = valueOf(request).trim();
   const subject = op === "put" && value !== "" && value.length <= nameLengthMax ? value : key;
   const verb = { put: "write", get: "read", delete: "delete" }[op];
-  return `${request.detail.load === true ? "load " : ""}${verb} ${subject.slice(0, nameLengthMax).toWellFormed()}`;
+  return `${verb} ${subject.slice(0, nameLengthMax).toWellFormed()}`;
 }
 
 function actOf(event: RecordedEvent): Action | null {

@@ -6,6 +6,7 @@ import type { Expectation, Scenario } from "../../scenario/schema.ts";
 import { batched } from "./batches.ts";
 import type { Clients } from "./clients.ts";
 import { endsHeld, withHolds } from "./deliveries.ts";
+import { loadOutcome } from "./load.ts";
 import { deathsSeen, statesSeen } from "./outcomes.ts";
 import { differ, type Requests } from "./requests.ts";
 import { timetable } from "./timetable.ts";
@@ -99,15 +100,18 @@ function outcomesOf({ cluster, timed, requests, loadKeys }: Parts, atEnd: Paced[
   const hadFaults = timed.some(({ request }) => request === undefined);
   return [
     ...timed.flatMap(({ expect = [] }) => expect),
+    ...loadOutcome(requests.all),
     ...statesSeen(requests, atEnd.in("running"), isPlain, hadFaults),
   ];
 }
 
 /** Whether an outcome depends on replicas that differ, which a periodic comparison could mend at any time. */
-function mayBeRepairedEarly({ requests: { all, held }, timed }: Parts): boolean {
+function mayBeRepairedEarly({ requests: { all, held }, timed, loadKeys }: Parts): boolean {
+  const ownKeys = new Set(all.flatMap(({ key, detail }) => (detail.load === true ? [] : key)));
+  const isOfLoad = (key: string): boolean => loadKeys.has(key) && !ownKeys.has(key);
   return (
     timed.some(({ actions }) => actions[0]!.name === "compare") ||
-    all.some(({ op, wasDivergent }) => op === "get" && wasDivergent) ||
-    [...held.values()].some((nodes) => differ([...nodes.values()]))
+    all.some(({ op, key, wasDivergent }) => op === "get" && wasDivergent && !isOfLoad(key)) ||
+    [...held].some(([key, nodes]) => !isOfLoad(key) && differ([...nodes.values()]))
   );
 }

@@ -6,13 +6,15 @@ import { hasMarkedLoad, looksLikeOldLoad } from "../../trace/clients/old-load.ts
 import { detailOf } from "../../events/typed.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 
-/** More requests would not fit into a scenario file. */
+/** More requests would not fit into a scenario file as steps. */
 const fittingMax = 2_000;
+/** A planned request is shorter, and has no expectation. The window can still open a file with so many. */
+const plannedMax = 15_000;
 
 export class HandEvents {
   /** In the order in which they were recorded. */
   readonly kept: RecordedEvent[] = [];
-  /** The keys that the load has put or deleted, if it is left out or has a configured client. */
+  /** The keys that the load has put or deleted. */
   readonly loadKeys = new Set<string>();
   readonly #loadRequests = new Set<string | undefined>();
   readonly #attempts = new Set<string | undefined>();
@@ -24,9 +26,14 @@ export class HandEvents {
   readonly #requestsMax: number;
   readonly keepsLoad: boolean;
 
-  constructor(keepsLoad = false, requestsMax: number = keepsLoad ? fittingMax : 500) {
+  /** The most requests that do not belong to the load. */
+  readonly stepsMax: number;
+
+  /** `requestsMax` replaces the limits of a file. */
+  constructor(keepsLoad = false, requestsMax?: number) {
     this.keepsLoad = keepsLoad;
-    this.#requestsMax = requestsMax;
+    this.#requestsMax = requestsMax ?? (keepsLoad ? plannedMax : 500);
+    this.stepsMax = requestsMax ?? fittingMax;
   }
 
   /** The writes that the lab has announced as its own do not count, as long as the file has room for them. */
@@ -78,21 +85,17 @@ export class HandEvents {
     }
     if (type !== "local")
       return type === "send" && (name === "TELL" || (name === "REPAIR" && this.#isByHand));
+    const isLoad = name === "request" && request !== undefined && this.#isLoad(event);
+    if (isLoad && op !== "get" && key !== undefined) this.loadKeys.add(key);
     if (this.keepsLoad) return !this.#isOfAttempt(event) && this.#isWithinLimit(event);
-    if (name === "request" && request !== undefined && this.#isLoad(event)) {
-      this.#loadRequests.add(request);
-      if (op !== "get" && key !== undefined) this.loadKeys.add(key);
-    }
+    if (isLoad) this.#loadRequests.add(request);
     return !this.#loadRequests.has(request);
   }
 
   /** The client's own event stands for all attempts of a request. */
   #isOfAttempt(event: RecordedEvent): boolean {
-    const { request, op, key } = event;
-    if (detailOf(event, "request").attempt !== undefined) {
-      this.#attempts.add(request);
-      if (op !== "get" && key !== undefined) this.loadKeys.add(key);
-    }
+    const { request } = event;
+    if (detailOf(event, "request").attempt !== undefined) this.#attempts.add(request);
     return event.name === "queue" || this.#attempts.has(request);
   }
 

@@ -30,12 +30,12 @@ import { beforePassing, deliverySteps } from "./deliveries.ts";
 import { fileOf } from "./file.ts";
 import { hasHold, type Parts, shortForm, timedForm } from "./forms.ts";
 import type { HandEvents } from "./hand-events.ts";
+import { retriedRequests } from "./load.ts";
 import { networkSteps } from "./network.ts";
 import { nodeSteps } from "./nodes.ts";
 import { requestsOf } from "./requests.ts";
-import { retriedRequests, warnOfClients } from "./retried.ts";
 import { ruleSteps } from "./rules.ts";
-import { hasInterruption } from "./timetable.ts";
+import { hasInterruption, hasLongPause, longPauses } from "./timetable.ts";
 import { closest, steady, type Trial } from "./trial.ts";
 import type { KindSaving, Warn } from "./types.ts";
 import { isExit, isUnexpectedExit, processReports } from "../../trace/faults/processes.ts";
@@ -97,7 +97,6 @@ export function sessionParts(
   const cluster = clusterOf(hand, saving, wish);
   const events = chosenEvents(hand, wish, warn);
   const requests = requestsOf(events, retriedRequests(events));
-  warnOfClients(events, requests.all, warn);
   const keys = new Set(requests.all.map(({ key }) => key));
   warnOfSession(hand, events, keys, warn);
   const clients = new Clients(dialectOf(cluster).recording?.(cluster), hand.hasOptions, warn);
@@ -133,6 +132,7 @@ export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
     throw nothingToSave(hand, actNotes[0], saving.request ?? "write a key");
   const { scenario, unmet, broken, differences } = checked(
     { ...parts, cluster: { ...cluster, ...saving.cluster } },
+    hand.keepsLoad,
     warn,
   );
   const distinct = [...new Set(notes)];
@@ -140,7 +140,12 @@ export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
   const isOnCommand =
     scenario.cluster.replication?.antiEntropyInterval !== cluster.replication?.antiEntropyInterval;
   const hasTimes = scenario.steps.at(-1)?.at !== undefined;
-  const remarks = [...(hasTimes ? [ofTimes] : []), ...(isOnCommand ? [onCommand] : [])];
+  const isShortened = scenario.planned !== undefined && hasLongPause(timed, parts.events);
+  const remarks = [
+    ...(hasTimes ? [ofTimes] : []),
+    ...(isShortened ? [longPauses] : []),
+    ...(isOnCommand ? [onCommand] : []),
+  ];
   return {
     text: fileOf(scenario, [...early, ...differences, ...distinct, ...remarks], unmet),
     notes: [...shortened(distinct), ...early, ...differenceNote(differences)],
@@ -240,7 +245,7 @@ const keyOf = (event: RecordedEvent) =>
 
 /** The events in the order of time, up to the end of the wish or of the cluster. */
 function chosenEvents(
-  { kept, cluster, keepsLoad, requestsMax }: HandEvents,
+  { kept, cluster, keepsLoad, requestsMax, stepsMax }: HandEvents,
   { key, to = Infinity }: SaveWish,
   warn: Warn,
 ): RecordedEvent[] {
@@ -250,12 +255,19 @@ function chosenEvents(
     .sort((a, b) => a.at - b.at || a.id - b.id);
   const events = inTime.filter((event) => key === undefined || (keyOf(event) ?? key) === key);
   const counted = keepsLoad ? inTime : events;
-  const tooMany = counted.filter((event) => isRequest(event) || isLab(event, "client-request"))[requestsMax];
+  const requests = counted.filter((event) => isRequest(event) || isLab(event, "client-request"));
+  const ofSteps = requests.filter((event) => isRequest(event) && fieldOf(event, "load") !== true);
+  const fitting = Math.min(
+    requestsMax,
+    ofSteps.length > stepsMax ? requests.indexOf(ofSteps[stepsMax]!) : Infinity,
+  );
+  const tooMany = requests[fitting];
   if (tooMany === undefined) return events;
-  const advice = keepsLoad
-    ? "Save it without the load to get the rest."
-    : "Export one key, or a shorter time.";
-  warn(`The scenario ends here, after ${requestsMax} requests. ${advice}`, tooMany.at);
+  const advice =
+    ofSteps.length < requests.length
+      ? "Save it without the load to get the rest."
+      : "Export one key, or a shorter time.";
+  warn(`The scenario ends here, after ${fitting} requests. ${advice}`, tooMany.at);
   return events.filter(({ at }) => at < tooMany.at);
 }
 
@@ -306,8 +318,8 @@ export function untilClosing(events: readonly RecordedEvent[]): readonly Recorde
   return closing === -1 ? events : events.slice(0, closing);
 }
 
-/** Takes the short form if it repeats the session with every seed, and otherwise the one with times. */
-function checked(parts: Parts, warn: Warn): Trial {
+/** Takes the short form if it repeats the session with every seed, and otherwise the one with times. With `keepsLoad`, a capacity keeps the times too. */
+function checked(parts: Parts, keepsLoad: boolean, warn: Warn): Trial {
   const { saving, timed } = parts;
   const scenario = timedForm(parts);
   const untried = mistakeIn(scenario) ?? saving.untried;
@@ -317,7 +329,8 @@ function checked(parts: Parts, warn: Warn): Trial {
   }
   const errors = new Map(timed.flatMap(({ request }) => (request?.failure ? [request.failure] : [])));
   const needsTimes = saving.parts !== undefined || scenario.planned !== undefined || hasInterruption(timed);
-  if (needsTimes || hasHold(parts)) return closest(scenario, errors);
+  const isLimited = keepsLoad && timed.some(({ actions }) => actions[0]!.name === "capacity");
+  if (needsTimes || isLimited || hasHold(parts)) return closest(scenario, errors);
   return (
     steady(shortForm(parts, false), errors) ??
     steady(shortForm(parts, true), errors) ??

@@ -7,13 +7,16 @@ import type { TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { detailOf, isLab } from "../../events/typed.ts";
 import type { Plan, Scenario, Step } from "../../scenario/schema.ts";
+import type { PlannedLoad } from "../../scenario/planned-loads.ts";
+import { duration } from "../../text/time.ts";
 import { wallTimeIn } from "../../trace/demonstration/wall-time.ts";
-import { plannedClient } from "./retried.ts";
+import { loadChanges } from "./load.ts";
 import type { TimedStep } from "./types.ts";
 import { isExpiry, ofOwnClient } from "./waits.ts";
 
 /** After this time a cluster has come to rest, also in slow motion. */
-export const pauseMsMax = 60_000;
+const pauseMsMax = 60_000;
+export const longPauses = `Pauses without a request or a fault are shortened to ${duration(pauseMsMax)}.`;
 /** Nodes that run by themselves are slow to simulate, so no skew lengthens their pauses by more than this. */
 const runningSkewMsMax = 600_000;
 /** The time of the first step that does something. The pace has changed by then. */
@@ -27,10 +30,18 @@ export const hasInterruption = (timed: readonly TimedStep[]): boolean =>
       timed.some(({ at, request }) => at < fault.at && fault.at <= (request?.answeredAt ?? 0)),
     );
 
-/** `timed` and `events` are in the order of time. */
+/** Whether a timetable shortens a pause. */
+export const hasLongPause = (timed: readonly TimedStep[], events: readonly RecordedEvent[]): boolean =>
+  timed.some(({ at }, index) => (timed[index + 1] ?? events.at(-1)!).at - at > pauseMsMax);
+
+/**
+ * `timed` and `events` are in the order of time. The requests of the load become planned operations. For an experiment,
+ * which runs at real speed, so do the steps that `isPlanned` accepts.
+ */
 export function timetable(
   timed: readonly TimedStep[],
   events: readonly RecordedEvent[],
+  isPlanned?: (step: TimedStep) => boolean,
 ): Pick<Scenario, "steps" | "planned" | "end"> {
   const expiries = events.filter(isExpiry);
   const [wallTime, skewMs] = [wallTimeIn(events), skewOfDemonstration(events)];
@@ -40,8 +51,20 @@ export function timetable(
     const longestMs = pauseMsMax + (isHeld ? skewMs : Math.min(skewMs, runningSkewMsMax));
     return Math.min(ms, expiredAt - from + longestMs);
   };
-  const all = [...paceSteps(events, timed[0]!.at), ...timed].sort((a, b) => a.at - b.at);
-  const byHand = all.filter(({ isLoad }) => isLoad !== true);
+  const changes = timed.some(({ isLoad }) => isLoad) ? loadChanges(events, isPlanned === undefined) : [];
+  const ofLoads = changes.map((load) => ({
+    at: Math.max(load.at, timed[0]!.at - firstMs),
+    actions: [],
+    load,
+  }));
+  const all: (TimedStep & { load?: PlannedLoad })[] = [
+    ...paceSteps(events, timed[0]!.at),
+    ...ofLoads,
+    ...timed,
+  ].sort((a, b) => a.at - b.at);
+  const isOperation = (step: TimedStep): boolean => step.isLoad === true || isPlanned?.(step) === true;
+  const byHand = all.filter((step) => step.load === undefined && !isOperation(step));
+  const loads: PlannedLoad[] = [];
   const steps: Step[] = [];
   const operations: Plan["operations"] = [];
   let elapsedMs = 0;
@@ -49,18 +72,26 @@ export function timetable(
     const from = all[index - 1]?.at ?? step.at;
     elapsedMs += pauseMs(from, step.at, Math.max(0, wallTime(step.at) - wallTime(from)));
     const at = Math.round(elapsedMs);
-    const { actions } = step;
+    const { actions, load, isLoad } = step;
+    if (load !== undefined) {
+      loads.push({ ...load, at });
+      continue;
+    }
     isHeld = actions[0]!.name === "hold" || (isHeld && actions[0]!.name !== "release");
-    if (step.isLoad === true)
-      operations.push({ at, client: `load-${operations.length + 1}`, do: actions[0]! });
+    if (isOperation(step))
+      operations.push({
+        at,
+        client: `load-${operations.length + 1}`,
+        do: actions[0]!,
+        ...(isLoad !== true && { once: true }),
+      });
     else if (endOf(step) <= (byHand[steps.length + 1]?.at ?? Infinity)) steps.push({ at, do: [...actions] });
     else steps.push({ at, background: true, do: actions.map((each) => ofOwnClient(each, steps.length)) });
   }
   const lastAt = Math.max(all.at(-1)!.at, ...all.map(endOf).filter(Number.isFinite));
-  const client = plannedClient(events);
   return {
     steps,
-    ...(operations.length > 0 && { planned: { faults: [], operations, ...(client && { client }) } }),
+    ...(operations.length > 0 && { planned: { faults: [], operations, ...(loads.length > 0 && { loads }) } }),
     end: Math.max(0, Math.ceil(pauseMs(lastAt, events.at(-1)!.at) / 100) * 100),
   };
 }

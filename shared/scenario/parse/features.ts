@@ -103,6 +103,8 @@ function* usesOf(scenario: Scenario, written: readonly string[]): Generator<Use>
     yield* fieldUses(load.mix, ["load", "mix"], needs.mixNeeds, loadDefaults.mix);
   }
   if (scenario.planned?.client !== undefined) yield [["planned", "client"], needs.loadNeeds.client];
+  for (const [index, { client }] of scenario.planned?.loads?.entries() ?? [])
+    if (client !== undefined) yield [["planned", "loads", index, "client"], needs.loadNeeds.client];
   yield* fieldUses(scenario.network ?? {}, ["network"], needs.linkNeeds);
   for (const field of ["byHand", "exact", "search", "assumes"] as const)
     if (scenario[field]) yield [[field], needs.actionNeeds.fire];

@@ -103,7 +103,7 @@ export function runProblems(scenario: Scenario, source: unknown, algorithm?: Alg
 }
 
 /** The problems of one action, independent of its position. `path` is the path of the action. */
-function actionProblems(action: Action, path: Path, names: Names): Problem[] {
+export function actionProblems(action: Action, path: Path, names: Names): Problem[] {
   const { name, value } = action;
   const own = [...path, name];
   // Every action on a node needs one that exists, except the one that adds it.

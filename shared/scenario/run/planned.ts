@@ -10,6 +10,7 @@ import { restart } from "../../faults/process.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Action, Plan } from "../schema.ts";
 import { describeAction } from "../describe.ts";
+import type { PlannedLoad } from "../planned-loads.ts";
 import type { RetryingLoad } from "../workload/retrying-load.ts";
 import type { Acts } from "./acts.ts";
 import type { AwaitedFault } from "./awaited-fault.ts";
@@ -25,6 +26,7 @@ export interface PlannedOptions {
   readonly awaited?: readonly AwaitedFault[];
   /** Present when the plan has a client. */
   readonly retrying?: RetryingLoad | undefined;
+  readonly loadChanged?: (load: PlannedLoad) => void;
   /** Called when the calm is over. */
   readonly over?: () => void;
 }
@@ -42,6 +44,7 @@ export class Planned {
   readonly #operations: Plan["operations"];
   #fault = 0;
   #operation = 0;
+  #loadsLeft = 0;
   /** Number of faults that have begun but not ended. */
   #open = 0;
   /** True while an awaited fault holds back the later ones. */
@@ -63,6 +66,7 @@ export class Planned {
     return (
       this.#fault >= this.#faults.length &&
       this.#operation >= this.#operations.length &&
+      this.#loadsLeft === 0 &&
       this.#open === 0 &&
       this.#options.retrying?.isIdle !== false &&
       this.#phase === "over"
@@ -70,7 +74,14 @@ export class Planned {
   }
 
   start(): void {
-    const { plan, acts } = this.#options;
+    const { plan, acts, loadChanged } = this.#options;
+    for (const load of plan.loads ?? []) {
+      this.#loadsLeft += 1;
+      acts.planClock.set(load.at, () => {
+        this.#loadsLeft -= 1;
+        loadChanged?.(load);
+      });
+    }
     this.#playFaults();
     this.#playOperations();
     if (plan.until === undefined) return;

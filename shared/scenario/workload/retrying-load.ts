@@ -1,5 +1,5 @@
 /** Carries out the operations of a plan with the retrying client. One client's operations follow each other. */
-import type { NodeId } from "../../ids.ts";
+import type { NodeId, TimeMs } from "../../ids.ts";
 import type { RetryPolicy } from "../../overload/client-settings.ts";
 import { budgetOfSize, type RetryBudget } from "../../overload/retry-budget.ts";
 import {
@@ -17,7 +17,8 @@ import type { Action, DataAction, Plan } from "../schema.ts";
 type Operation = Plan["operations"][number];
 
 export interface RetryingLoadOptions {
-  readonly policy: RetryPolicy;
+  /** The client of the operations that are planned for this time. Undefined if they are sent once. */
+  policyAt(at: TimeMs): RetryPolicy | undefined;
   readonly seed: number;
   readonly acts: Acts;
   readonly cluster: ClusterWatch;
@@ -44,7 +45,8 @@ export class RetryingLoad {
     return this.#turns.size === 0;
   }
 
-  perform({ at, client: planned, do: action }: Operation, done: Done): void {
+  perform({ at, client: planned, do: action, once }: Operation, done: Done): void {
+    const policy = once === true ? undefined : this.#options.policyAt(at);
     const client = (isData(action) ? action.value.client : undefined) ?? planned;
     const turns = this.#turns.get(client) ?? this.#turns.set(client, []).get(client)!;
     const ended: Done = (error) => {
@@ -54,14 +56,14 @@ export class RetryingLoad {
       turns[0]?.();
     };
     const begin = (): void =>
-      isData(action)
-        ? this.#request(action, client, at, ended)
+      policy !== undefined && isData(action)
+        ? this.#request(policy, action, client, at, ended)
         : this.#options.acts.perform(action, ended, client);
     if (turns.push(begin) === 1) begin();
   }
 
-  #request(action: DataAction, client: string, plannedAt: number, done: Done): void {
-    const { policy, seed, acts, cluster, mayRepeat } = this.#options;
+  #request(policy: RetryPolicy, action: DataAction, client: string, plannedAt: number, done: Done): void {
+    const { seed, acts, cluster, mayRepeat } = this.#options;
     const { timers } = acts;
     const { node, key, consistency } = action.value;
     const value = action.name === "put" ? action.value.value : undefined;

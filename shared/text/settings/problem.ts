@@ -53,7 +53,7 @@ function split(path: Path): { readonly container: string; readonly rest: Path } 
     return { container: `the label "${second}"`, rest: path.slice(2) };
   }
   if (first === "planned" && third !== undefined) {
-    const kind = second === "faults" ? "fault" : "operation";
+    const kind = second === "faults" ? "fault" : second === "loads" ? "load" : "operation";
     return inside(`planned ${kind} ${number(third)}`, path.slice(3));
   }
   const container = typeof first === "string" ? containers[first] : undefined;

@@ -60,6 +60,8 @@ export class Loads {
   readonly #loads: Table<string, Load>;
   readonly #latest: Table<Source, string>;
   readonly #isRunning: Cell<boolean>;
+  /** A scenario repeats a load, and does not mark its requests. */
+  readonly #isPlanned: Cell<boolean>;
   /** The keys that the demonstration has yet to write. */
   readonly #announced: Cell<readonly string[]>;
   readonly #isScenario: Cell<boolean>;
@@ -85,6 +87,7 @@ export class Loads {
     this.#loads = journal.table();
     this.#latest = journal.table();
     this.#isRunning = journal.cell(false);
+    this.#isPlanned = journal.cell(false);
     this.#announced = journal.cell<readonly string[]>([]);
     this.#isScenario = journal.cell(false);
     this.#ofStep = journal.cell<readonly string[]>([]);
@@ -110,6 +113,7 @@ export class Loads {
     } else if (name === "load") {
       if (detail.running === true && !this.#isRunning.value) this.#begin("marked", act);
       this.#isRunning.value = detail.running === true;
+      this.#isPlanned.value = detail.running === true && detail.planned === true;
     }
   }
 
@@ -134,6 +138,7 @@ export class Loads {
     if (task !== undefined)
       return (task.isFirst ? undefined : this.#latest.get("task")) ?? this.#begin("task", asked, task.title);
     if (this.#isByHand(asked)) return undefined;
+    if (this.#isPlanned.value && keyAsked(asked) !== undefined) return this.ofLoad(asked);
     const isUnmarked = this.#isRunning.value && !hasMarkedLoad(this.#cluster);
     if (this.#kind.isOfLoad(asked, this.#latest.all.has("marked")) || (isUnmarked && looksLikeOldLoad(asked)))
       return this.ofLoad(asked);

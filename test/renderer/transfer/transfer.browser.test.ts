@@ -176,20 +176,22 @@ it("hands the trace of the running cluster to a page that answers like Perfetto"
   expect(await (await viewer.waitForFunction("window.trace")).jsonValue()).toContain("node-started node-1");
 });
 
-it("offers to save a scenario with the background load", async () => {
+it("saves a scenario with the background load, and offers it when it was left out", async () => {
   await real.running.call("cluster.new", { nodes: 3, preset: "lab" });
   await real.running.call("load.set", { running: true, opsPerSecond: 10 });
   await expect.poll(async () => (await real.running.state()).load.ok, { timeout: 30_000 }).toBeGreaterThan(2);
   await real.running.call("load.set", { running: false });
+  await real.running.call("data.put", { node: "node-1", key: "cart", value: "milk" });
   await real.live(3).waitFor();
   await real.idle();
-  await chooseInMenu(real.page, "Save what I did as a scenario");
-  const offer = real.page.getByRole("button", { name: "Save with the load" });
-  expect(readFileSync(await downloaded(real.page, () => offer.click()), "utf8")).toContain("client: load-1");
+  const save = () => chooseInMenu(real.page, "Save what I did as a scenario");
+  expect(readFileSync(await downloaded(real.page, save), "utf8")).toContain("client: load-1");
   await chooseInMenu(real.page, "Other formats…");
   await real.page.getByRole("dialog").getByLabel("Format").selectOption("scenario");
   await real.page.getByLabel("Include the background load").click();
-  expect(readFileSync(await downloaded(real.page, confirmExport), "utf8")).toContain("client: load-1");
+  expect(readFileSync(await downloaded(real.page, confirmExport), "utf8")).not.toContain("client: load-1");
+  const offer = real.page.getByRole("button", { name: "Save with the load" });
+  expect(readFileSync(await downloaded(real.page, () => offer.click()), "utf8")).toContain("client: load-1");
 });
 
 it("saves what was done by hand as a scenario, plays it when it is dropped, and names the line of a mistake", async () => {

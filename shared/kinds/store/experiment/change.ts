@@ -5,6 +5,7 @@ import { parseBySchema } from "../../../text/settings/shape.ts";
 import { settingsSchema } from "../replication/settings.ts";
 import { storeFormat } from "../scenario/format.ts";
 import { overloadFields } from "./overload.ts";
+import { scaleFields } from "./scale.ts";
 
 const { n, r, w, preset, virtualNodes, requestTimeout, zoneAware, zoneLatency } = storeFormat.cluster;
 const changeSchema = z.strictObject({
@@ -18,6 +19,7 @@ const changeSchema = z.strictObject({
   zoneAware,
   zoneLatency,
   ...overloadFields,
+  ...scaleFields,
 });
 export type Change = z.infer<typeof changeSchema>;
 

@@ -18,6 +18,7 @@ import { type Change, impossible, parseChange } from "./change.ts";
 import { overloadLabels, overloadProblems, overloadWishes, withOverload } from "./overload.ts";
 import type { Planned } from "./plan.ts";
 import type { RequestOptions } from "./requests.ts";
+import { scaleLabels, scaleWishes, withScale } from "./scale.ts";
 import { isData } from "../../../scenario/workload/retrying-load.ts";
 
 export interface Column extends Setting {
@@ -65,10 +66,11 @@ function wholeLabel(scenario: Scenario): string {
 function labelOf(scenario: Scenario, { change, pairs }: ReturnType<typeof parseChange>): string {
   const words = quorumWords(scenario);
   const others = [...pairs].filter(
-    ([name]) => !/^(n|r|w|sloppy|consistency|zone.*|(client|capacity)(\..*)?)$/i.test(name),
+    ([name]) => !/^(n|r|w|sloppy|consistency|nodes|zone.*|(client|capacity|load)(\..*)?)$/i.test(name),
   );
   const isWhole = change.consistency !== undefined;
   return [
+    ...scaleLabels(scenario, change),
     change.n !== undefined && words?.copies,
     isWhole && wholeLabel(scenario),
     !isWhole && (change.n ?? change.r ?? change.w) !== undefined && words?.quorum,
@@ -85,7 +87,10 @@ function labelOf(scenario: Scenario, { change, pairs }: ReturnType<typeof parseC
     .join(", ");
 }
 
-function changed(original: Scenario, { client, capacity, ...change }: Change): Scenario {
+function changed(
+  original: Scenario,
+  { client, capacity, nodes: _nodes, load: _load, ...change }: Change,
+): Scenario {
   const scenario = withOverload(original, { client, capacity });
   const {
     n,
@@ -148,27 +153,31 @@ function* problemsOf(scenario: Scenario, change: Change): Generator<string> {
   }
 }
 
-function columnOf(original: Scenario, typed: string): Column {
+function columnOf(planned: Planned, typed: string): Column {
   const parsed = parseChange(typed);
-  const scenario = changed(original, parsed.change);
+  const scaled = withScale(planned, parsed.change);
+  if (typeof scaled === "string") throw impossible(typed, scaled);
+  const scenario = changed(scaled, parsed.change);
   const [problem] = problemsOf(scenario, parsed.change);
   if (problem !== undefined) throw impossible(typed, problem);
   return { change: typed.trim(), label: labelOf(scenario, parsed), scenario };
 }
 
 /** The original, and then one for each setting. Throws LabError. */
-export function columnsOf({ scenario }: Planned, settings: readonly string[]): Column[] {
+export function columnsOf(planned: Planned, settings: readonly string[]): Column[] {
+  const { scenario } = planned;
   const most = experimentLimits.columns - 1;
   if (settings.length === 0 || settings.length > most)
     throw badInput(`Name 1 to ${most} settings to compare with the original, not ${settings.length}.`);
   const original = { change: "", label: wholeLabel(scenario), scenario };
-  return [original, ...settings.map((typed) => columnOf(scenario, typed))].map((column) => {
+  return [original, ...settings.map((typed) => columnOf(planned, typed))].map((column) => {
     const name = `${scenario.name.slice(0, 60)}: ${column.label}`.slice(0, 100).toWellFormed();
     return { ...column, scenario: { ...column.scenario, name } };
   });
 }
 
-export function offerOf({ plan, scenario }: Planned): ExperimentOffer {
+export function offerOf(planned: Planned): ExperimentOffer {
+  const { plan, scenario } = planned;
   const { n } = quorumOf(scenario.cluster);
   const majority = Math.floor(n / 2) + 1;
   const original = { change: "", label: wholeLabel(scenario) };
@@ -181,7 +190,8 @@ export function offerOf({ plan, scenario }: Planned): ExperimentOffer {
     `raft.preVote=${!preVote}`,
   ];
   const { zones, zoneAware = true } = scenario.cluster;
-  const { first: ofOverload, others } = overloadWishes(scenario);
+  const { first: ofOverload, others: ofClients } = overloadWishes(scenario);
+  const others = [...scaleWishes(planned), ...ofClients];
   const first = [...(zones === undefined ? [] : [`zoneAware=${!zoneAware}`]), ...ofOverload];
   const ofOthers = [...first, ...ofRaft, ...others];
   const wishes = [
@@ -200,7 +210,7 @@ export function offerOf({ plan, scenario }: Planned): ExperimentOffer {
   const offered: Setting[] = [];
   for (const wish of wishes) {
     try {
-      const { scenario: other, ...setting } = columnOf(scenario, wish);
+      const { scenario: other, ...setting } = columnOf(planned, wish);
       const whole = wholeLabel(other);
       if (!seen.has(whole) || ofOthers.includes(wish)) offered.push(setting);
       seen.add(whole);

@@ -26,7 +26,10 @@ import {
   retryPolicySchema,
   typicalDriver,
 } from "../../../overload/client-settings.ts";
-import type { Action, Scenario } from "../../../scenario/schema.ts";
+import { clientsOf } from "../../../scenario/planned-loads.ts";
+import type { Action, Plan, Scenario } from "../../../scenario/schema.ts";
+import { withFaults } from "./faults.ts";
+import { isOfLoad } from "./redrawn-load.ts";
 
 const { timeout, retries, backoff, retryOn, budget, deadline, idempotent } = retryPolicySchema.shape;
 const { rate, queue } = capacitySchema.shape;
@@ -79,9 +82,17 @@ function changedClient(before: RetryPolicy | undefined, change: ClientChange): R
 
 function withClient(scenario: Scenario, change: OverloadChange["client"]): Scenario {
   if (change === undefined) return scenario;
-  const { client: before, ...planned } = scenario.planned!;
-  const client = changedClient(before, change);
-  return { ...scenario, planned: { ...planned, ...(client && { client }) } };
+  const changed = <Part extends Pick<Plan, "client">>({ client: before, ...others }: Part) => ({
+    ...others,
+    ...withoutAbsent({ client: changedClient(before, change) }),
+  });
+  const { loads, ...plan } = scenario.planned!;
+  // The plan's own client sends only what comes before the first of its loads.
+  const isUsed = plan.operations.some((each) => isOfLoad(each) && each.at < (loads?.[0]?.at ?? Infinity));
+  return {
+    ...scenario,
+    planned: { ...(isUsed ? changed(plan) : plan), ...(loads && { loads: loads.map(changed) }) },
+  };
 }
 
 /** It changes each capacity that the original has, at that capacity's time. Without any, it holds from the start. */
@@ -95,13 +106,7 @@ function withCapacity(scenario: Scenario, change: OverloadChange["capacity"]): S
   const { capacity: before, ...cluster } = scenario.cluster;
   const isNew = change !== false && change.rate !== undefined && capacitiesOf(scenario).length === 0;
   const capacity = isNew ? changed({ rate: 0, queue: queueMax }) : before && changed(before);
-  const planned = scenario.planned!;
-  return {
-    ...scenario,
-    cluster: { ...cluster, ...(capacity && { capacity }) },
-    steps: scenario.steps.map((step) => ({ ...step, do: step.do.map(inAction) })),
-    planned: { ...planned, faults: planned.faults.map((fault) => ({ ...fault, do: inAction(fault.do) })) },
-  };
+  return { ...withFaults(scenario, inAction), cluster: { ...cluster, ...(capacity && { capacity }) } };
 }
 
 export const withOverload = (scenario: Scenario, { client, capacity }: OverloadChange): Scenario =>
@@ -117,7 +122,7 @@ export function* overloadProblems(
   if (
     typeof client === "object" &&
     (client.backoff || client.retryOn || client.budget || client.idempotent === false) &&
-    scenario.planned!.client?.retries === 0
+    clientsOf(scenario.planned).every((each) => each.retries === 0)
   )
     yield "the client makes no retries: name client.retries too";
 }
@@ -143,7 +148,7 @@ export function overloadLabels({ client = {}, capacity = {} }: OverloadChange): 
 }
 
 export const overloadConditions = (scenario: Scenario): string[] => [
-  ...named(scenario.planned!.client, describeClient),
+  ...new Set(clientsOf(scenario.planned).map(describeClient)),
   ...new Set(capacitiesOf(scenario).map(describeCapacity)),
 ];
 
@@ -161,13 +166,13 @@ const retryWishes = ({ timeout: timeoutMs, backoff: backoffMs, ...client }: Retr
 
 /** `first` are the usual remedies for a retry storm, where there can be one. */
 export function overloadWishes(scenario: Scenario): { first: string[]; others: string[] } {
-  const { client } = scenario.planned!;
+  const clients = clientsOf(scenario.planned);
   const capacities = capacitiesOf(scenario);
-  const retried = client?.retries === 0 ? undefined : client;
+  const retried = clients.find((client) => client.retries > 0);
   const remedies = retried ? ["client.retries=0", budgetWish(retried)] : [];
   const ofRetries = retried ? retryWishes(retried) : [];
   const others = (["driver", "budget"] as const)
-    .filter((name) => !isSamePolicy(client, presets[name].policy))
+    .filter((name) => !isSamePolicy(retried, presets[name].policy))
     .map((name) => `client=${name}`)
     .filter((wish) => !remedies.includes(wish));
   if (capacities.length === 0) return { first: [], others: [...others, ...remedies, ...ofRetries] };

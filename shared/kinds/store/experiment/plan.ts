@@ -13,13 +13,19 @@ import { firstZones } from "../../../faults/zone-layout.ts";
 import { withoutAbsent } from "../../../fields.ts";
 import { HandEvents } from "../../../formats/saved-scenario/hand-events.ts";
 import { sessionParts } from "../../../formats/saved-scenario/saved-scenario.ts";
-import { pauseMsMax, timetable } from "../../../formats/saved-scenario/timetable.ts";
-import type { Warn } from "../../../formats/saved-scenario/types.ts";
+import { hasLongPause, longPauses, timetable } from "../../../formats/saved-scenario/timetable.ts";
+import type { TimedStep, Warn } from "../../../formats/saved-scenario/types.ts";
 import { parseScenario } from "../../../scenario/parse.ts";
 import { actionsOf } from "../../../scenario/parse/names.ts";
 import { planOf } from "../../../scenario/plan.ts";
 import { takesRarePaths } from "../../../scenario/rare-paths.ts";
-import { type Action, clusterDefaults, type Scenario, type Step } from "../../../scenario/schema.ts";
+import {
+  type Action,
+  clusterDefaults,
+  type Plan,
+  type Scenario,
+  type Step,
+} from "../../../scenario/schema.ts";
 import { counted } from "../../../text/phrases.ts";
 import { duration } from "../../../text/time.ts";
 import { describePlanned } from "../../../trace/conditions.ts";
@@ -28,6 +34,7 @@ import { familyOf } from "../../formats.ts";
 import { quorumOf } from "../scenario/quorum.ts";
 import { fixedSteps, requestsOfSteps } from "./fixed-steps.ts";
 import { overloadConditions } from "./overload.ts";
+import { isOfLoad, type LoadSource } from "./redrawn-load.ts";
 import { assertFewEnough, independent, isRequest } from "./requests.ts";
 
 export interface Planned {
@@ -36,6 +43,8 @@ export interface Planned {
   readonly measured?: MeasuredRun | undefined;
   /** With the original's settings. */
   readonly scenario: Scenario;
+  /** Absent if there are only single requests. */
+  readonly load?: LoadSource | undefined;
 }
 
 interface Session {
@@ -50,6 +59,8 @@ const notesMax = 12;
 const byHand =
   "Messages were delivered by hand, and other settings would send other messages: use a recording or scenario without delivery by hand.";
 const ownCode = "An experiment does not run your own modules: use a cluster without them.";
+
+const isRequestStep = ({ actions }: TimedStep): boolean => isRequest(actions[0]!);
 
 function assertStore(cluster: { readonly kind?: string | undefined }): void {
   if (familyOf(cluster) !== "store")
@@ -73,11 +84,10 @@ export function* planSession({ name, source, pages, note }: Session): Work<Plann
     );
   if (hand.kept.some((event) => detailOf(event, "hand-mode").on === true)) throw badInput(byHand);
   const { parts, notes } = sessionParts(hand, { name }, false);
-  const { events, saving } = parts;
+  const { events, saving, timed } = parts;
   const { requestTimeout = parts.cluster.requestTimeout } = saving.cluster ?? {};
   const cluster = { ...parts.cluster, requestTimeout };
-  const timed = parts.timed.map((step) => ({ ...step, isLoad: isRequest(step.actions[0]!) }));
-  const requests = timed.filter(({ isLoad }) => isLoad).length;
+  const requests = timed.filter(isRequestStep).length;
   if (requests === 0)
     throw badInput(
       "This recording has no requests to compare: start the load or write a key, and try again.",
@@ -89,12 +99,18 @@ export function* planSession({ name, source, pages, note }: Session): Work<Plann
     !events.some((event) => fieldOf(event, "outcomes") !== undefined) &&
       "This older recording may lack requests to a node that was down or paused.",
     skipped > 0 && `The load had not sent ${counted(skipped, "request")}. Unsent requests are not played.`,
-    timed.some(({ at }, index) => (timed[index + 1] ?? events.at(-1)!).at - at > pauseMsMax) &&
-      `Pauses without a request or a fault are shortened to ${duration(pauseMsMax)}.`,
+    hasLongPause(timed, events) && longPauses,
     events.some((event) => event.name === "raft-role") &&
       "Faults hit the same nodes as in the recording, but another node may be the Raft leader then.",
   ].filter((each) => typeof each === "string");
-  const scenario = { name, rarePaths: false, cluster, label: {}, expect: [], ...timetable(timed, events) };
+  const scenario = {
+    name,
+    rarePaths: false,
+    cluster,
+    label: {},
+    expect: [],
+    ...timetable(timed, events, isRequestStep),
+  };
   const planned = yield* planScenario(scenario, usualSeed, [...general, ...notes]);
   // The lab's own time-out is not an unusual setting of a session.
   const conditions = conditionsOf(planned.scenario, requestTimeout);
@@ -118,7 +134,10 @@ export function* planScenario(
   assertFewEnough(expected / 2 + requestsOfSteps(original.steps), fewer);
   const notes = new Set(leftOutOf(original, actions));
   const warn: Warn = (sentence) => notes.add(sentence);
-  const planned = planOf(original, seed);
+  const drawn = planOf(original, seed);
+  const { client: _client, loads: _loads, ...withoutClients } = drawn;
+  const hasLoad = drawn.operations.some(isOfLoad);
+  const planned: Plan = hasLoad ? drawn : withoutClients;
   const bare: Scenario = {
     ...withoutAbsent({ network, calm, seedOffset }),
     name,
@@ -131,7 +150,15 @@ export function* planScenario(
     expect: [],
   };
   const fixed = yield* fixedSteps(bare, seed, warn);
-  const operations = independent([...planned.operations, ...fixed.operations], warn);
+  // Without a load, a setting of the client applies to the single requests.
+  const marked = hasLoad
+    ? [...planned.operations, ...fixed.operations.map((each) => ({ ...each, once: true }))]
+    : [...planned.operations, ...fixed.operations].map(({ at, client, do: action }) => ({
+        at,
+        client,
+        do: action,
+      }));
+  const operations = independent(marked, warn);
   const requests = operations.filter((each) => isRequest(each.do)).length;
   if (requests === 0) throw badInput('This scenario has no requests to compare: give it a "load".');
   assertFewEnough(requests, fewer);
@@ -142,6 +169,7 @@ export function* planScenario(
   return {
     plan: { name, requests, conditions: conditionsOf(scenario, clusterDefaults.requestTimeout), leftOut },
     scenario,
+    load: hasLoad ? { drawn: original.planned === undefined ? load : undefined, seed } : undefined,
   };
 }
 

@@ -66,6 +66,6 @@ export function independent(operations: readonly Operation[], warn: Warn): Opera
       const isNeeded = as !== undefined && needed.has(as);
       if (isNeeded) unfollowed.set(as, { at, client });
       const value = { ...options, ...(hasContext && { orBlind: true }), ...(isNeeded && { as }) };
-      return { at, client, do: { name: action.name, value } as Action };
+      return { ...operation, client, do: { name: action.name, value } as Action };
     });
 }

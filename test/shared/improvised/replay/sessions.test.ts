@@ -4,6 +4,9 @@ import { drawFrom } from "../../../../shared/draw.ts";
 import { HandEvents } from "../../../../shared/formats/saved-scenario/hand-events.ts";
 import { savedScenario } from "../../../../shared/formats/saved-scenario/saved-scenario.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
+import { simulate } from "../../../../shared/simulation/simulate.ts";
+import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
+import { recorded } from "../../trace/events.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { improvise, User } from "../session.ts";
 import { sweepOver } from "../../../sweep.ts";
@@ -61,7 +64,12 @@ it("the load is offered, and fails as often as it did", async () => {
   const { ok, failed } = lab.state().load;
   const saved = save(lab, true);
   expect(saved.notes).toEqual([]);
-  expect(parseScenario(saved.text, "mine.yaml").planned!.operations).toHaveLength(ok + failed);
-  expect(saved.text.match(/count: 0|error: /g)).toHaveLength(failed);
+  const scenario = parseScenario(saved.text, "mine.yaml");
+  const { record } = simulate({ scenario, seed: 1, version: "test", buggify: false });
+  const again = record.calls.filter(({ outcome }) => outcome === "ok").length;
+  expect([again, record.calls.length - again]).toEqual([ok, failed]);
+  expect(
+    outlineOf(recorded(record.events).eventLog).rows.filter(({ kind }) => kind === "load"),
+  ).toMatchObject([{ title: `Load: ${ok + failed} requests`, failed }]);
   expect(replay([], saved)).toEqual(same);
 });

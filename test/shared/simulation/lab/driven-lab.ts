@@ -41,7 +41,7 @@ export class DrivenLab {
           pages: () => [events],
         });
       },
-      onEvents: (events) => this.#events.push(...events),
+      onEvents: (events) => events.forEach((event) => this.#events.push(event)),
       onChange: () => undefined,
       onNotice: ({ text }) => this.notices.push(text),
     });
