@@ -10,13 +10,14 @@ import { isByHand } from "../actions/waiting.ts";
 import { oneOfSeveral, type WindowCommand } from "../base/commands.ts";
 import { mayWrite, refusalOf } from "../base/joined.ts";
 import { type LabStore, labStore } from "../base/store.ts";
+import { sendLoad } from "./set-load.ts";
 import { loadRates } from "./speeds.ts";
 
 async function setLoad(load: Omit<CommandParams<"load.set">, "to">): Promise<void> {
-  const { lab, run } = labStore.getState();
+  const { lab } = labStore.getState();
   const begins = load.running && lab?.load.running !== true;
   if (!begins || (await mayWrite("The load writes, reads and deletes keys until it is paused.")))
-    await run("load.set", { ...load, to: "all" });
+    await sendLoad(load);
 }
 
 const loadRefusal = (state: LabStore): string | null =>

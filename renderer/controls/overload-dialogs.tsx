@@ -14,6 +14,7 @@ import { Button } from "../base/ui/button.tsx";
 import styles from "../base/ui/dialog-form.module.css";
 import { InputField, SelectField } from "../base/ui/field.tsx";
 import { FormDialog } from "../base/ui/form.tsx";
+import { sendLoad } from "./set-load.ts";
 
 /** Keeps the texts of a form, and reads them with a schema. `value` is null while a field has an error. The `optional` fields may be empty. */
 function useFields<Schema extends z.ZodType, Name extends string>(
@@ -65,8 +66,7 @@ export function ClientDialog() {
   );
   const submit = async ({ rate, idempotent, ...others }: z.output<typeof loadSchema>): Promise<void> => {
     const chosen = { ...others, ...(idempotent === "omitted" && { idempotent: false }) };
-    const params = { running: true, opsPerSecond: rate, to: "all", client: chosen } as const;
-    if ((await labStore.getState().run("load.set", params)) !== undefined) closeOverlay();
+    if (await sendLoad({ running: true, opsPerSecond: rate, client: chosen })) closeOverlay();
   };
   return (
     <FormDialog

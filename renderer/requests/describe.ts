@@ -1,15 +1,17 @@
 /** The sentences below the chart of requests. */
 import type { TimeMs } from "../../shared/ids.ts";
+import { capacityCaveat } from "../../shared/overload/capacity.ts";
 import { counted, withCommas } from "../../shared/text/phrases.ts";
 import { duration, elapsed } from "../../shared/text/time.ts";
 import {
   type ChartCount,
   type ChartFault,
   type ChartRequest,
-  type ThroughputSums,
+  type SessionChart,
   waitMsOf,
 } from "../../shared/trace/impact/sums.ts";
 import type { Charted } from "./layout.ts";
+import type { Bar } from "./phase-bars.ts";
 
 export const describeCount = ({ requests, failed }: ChartCount): string =>
   `${withCommas(failed)} of ${withCommas(requests)} ${requests === 1 ? "request" : "requests"} failed`;
@@ -35,20 +37,33 @@ const describeSpan = (column: number, columnMs: number): string =>
     .map((edge) => elapsed(edge * columnMs, columnMs < 1_000 ? columnMs / 10 : columnMs))
     .join(" to ");
 
-export function describeThroughput(
-  charted: Charted,
-  { columns, columnMs }: ThroughputSums,
-  column: number,
-): string {
-  const { requests, failed, retries, queue, rejected, capacity } = columns[column]!;
+export function describeBar(bar: Bar, origin: TimeMs): string {
+  const { from, to, retries, queue, rejected, capacity } = bar;
   const parts = [
-    describeCount({ requests, failed }),
-    counted(retries, "retry", "retries"),
+    describeCount(bar),
+    ...(retries === 0 ? [] : [counted(retries, "retry", "retries")]),
     ...(rejected === 0 ? [] : [`${withCommas(rejected)} rejected as busy`]),
     ...(capacity === null ? [] : [`longest queue ${withCommas(queue)}`]),
   ];
-  const middle = charted.sums.origin + (column + 0.5) * columnMs;
-  return `From ${describeSpan(column, columnMs)}: ${parts.join(", ")}.${during(charted, middle)}`;
+  return `From ${elapsed(from - origin, 100)} to ${elapsed(to - origin, 100)}: ${parts.join(", ")}.`;
+}
+
+/** The totals of a session, and how to read its chart. */
+export function describeWhole({ sums, throughput }: SessionChart): string {
+  const columns = throughput?.columns ?? [];
+  const total = (field: "retries" | "rejected"): number =>
+    columns.reduce((sum, each) => sum + each[field], 0);
+  const [retries, rejected] = [total("retries"), total("rejected")];
+  return [
+    `${describeCount(sums)}${retries === 0 ? "" : `, in ${counted(sums.requests + retries, "attempt")}`}.`,
+    "Click a dot, or the cross of a failure, to see that request's story.",
+    sums.marks.length < sums.requests && "Requests that lie close together share a mark.",
+    rejected > 0 &&
+      `Full queues rejected ${counted(rejected, "attempt")}; those from outside the lab are not plotted.`,
+    columns.some(({ capacity }) => capacity !== null) && capacityCaveat,
+  ]
+    .filter(Boolean)
+    .join(" ");
 }
 
 /** The column that has this moment, at one node or at all. */

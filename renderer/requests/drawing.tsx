@@ -1,14 +1,13 @@
 /** Draws the chart of requests. All marks of one sort are one path, because there are thousands. */
 import { memo } from "react";
 import { nodeTone } from "../../shared/pictures/story/tones.ts";
-import type { RequestSums, Tally } from "../../shared/trace/impact/sums.ts";
+import type { ChartRequest, RequestSums, Tally } from "../../shared/trace/impact/sums.ts";
 import styles from "./chart.module.css";
 import { type Layout, shareCaption, type Tick } from "./layout.ts";
 
 interface DrawingProps {
   readonly layout: Layout;
   readonly sums: RequestSums;
-  readonly lanes: readonly string[] | undefined;
 }
 
 /** So few marks are drawn larger. */
@@ -17,7 +16,7 @@ const fewMarks = 300;
 type Frame = Pick<Layout, "em" | "left" | "right" | "bottom" | "bands" | "timeTicks">;
 
 /** `top` is where the band of a fault without a label begins. */
-export function Bands({ layout, top: usualTop }: { readonly layout: Frame; readonly top: number }) {
+function Bands({ layout, top: usualTop }: { readonly layout: Frame; readonly top: number }) {
   return layout.bands.map(({ left, right, label }, index) => {
     const top = label?.top ?? usualTop;
     return (
@@ -33,7 +32,7 @@ export function Bands({ layout, top: usualTop }: { readonly layout: Frame; reado
   });
 }
 
-export function ValueAxis({
+function ValueAxis({
   layout: { em, left, right },
   ticks,
 }: {
@@ -50,7 +49,7 @@ export function ValueAxis({
   ));
 }
 
-export function TimeAxis({ layout: { em, left, bottom, timeTicks } }: { readonly layout: Frame }) {
+function TimeAxis({ layout: { em, left, bottom, timeTicks } }: { readonly layout: Frame }) {
   return timeTicks.map(({ px, text }) => (
     <g key={px} transform={`translate(${px} ${bottom})`}>
       <line y1={-em * 0.5} />
@@ -62,8 +61,31 @@ export function TimeAxis({ layout: { em, left, bottom, timeTicks } }: { readonly
   ));
 }
 
-export const Drawing = memo(function Drawing({ layout, sums, lanes = layout.nodes }: DrawingProps) {
-  const { em, left, right, height, x, yOf, nodes, strips } = layout;
+/** A dot for each success, and a cross for each failure. */
+export function Marks(props: {
+  readonly layout: Pick<Layout, "x" | "yOf" | "em">;
+  readonly marks: readonly ChartRequest[];
+}) {
+  const [{ x, yOf, em }, { marks }] = [props.layout, props];
+  const signs = (isOk: boolean, sign: string): string =>
+    marks
+      .map((mark) => (mark.isOk === isOk ? `M${x(mark.at).toFixed(1)} ${yOf(mark).toFixed(1)}${sign}` : ""))
+      .join("");
+  const arm = Math.round(em * (marks.length > fewMarks ? 0.18 : 0.28));
+  return (
+    <>
+      <path className={styles["dots"]} strokeWidth={arm * 1.4} d={signs(true, "h.01")} />
+      <path
+        className={styles["crosses"]}
+        data-failures
+        d={signs(false, `m${-arm} ${-arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`)}
+      />
+    </>
+  );
+}
+
+export const Drawing = memo(function Drawing({ layout, sums }: DrawingProps) {
+  const { em, left, right, height, x, nodes, strips } = layout;
   const { origin, columnMs, tallies, marks } = sums;
   const stripHeight = Math.round(strips.pitch * 0.82);
   const topOf = (node: string): number => strips.top + nodes.indexOf(node) * strips.pitch;
@@ -76,18 +98,13 @@ export const Drawing = memo(function Drawing({ layout, sums, lanes = layout.node
     ];
     return share === 0 ? "" : `M${edgeOf(column)} ${topOf(node) + stripHeight}h${wide}v${-high}h${-wide}z`;
   };
-  const signs = (isOk: boolean, sign: string): string =>
-    marks
-      .map((mark) => (mark.isOk === isOk ? `M${x(mark.at).toFixed(1)} ${yOf(mark).toFixed(1)}${sign}` : ""))
-      .join("");
-  const arm = Math.round(em * (marks.length > fewMarks ? 0.18 : 0.28));
   return (
     <svg className={styles["drawing"]} width="100%" height={height} aria-hidden>
       <Bands layout={layout} top={strips.top} />
       {nodes.map((node) => (
         <g key={node} transform={`translate(0 ${topOf(node) + stripHeight / 2})`}>
           <line x1={left} x2={right} y1={stripHeight / 2} y2={stripHeight / 2} />
-          <circle cx={em * 0.4} r={em * 0.36} fill={`var(--lc-${nodeTone(node, lanes)})`} />
+          <circle cx={em * 0.4} r={em * 0.36} fill={`var(--lc-${nodeTone(node, nodes)})`} />
           <text className={styles["node"]} x={em * 1.15} dy="0.35em">
             {node}
           </text>
@@ -108,12 +125,7 @@ export const Drawing = memo(function Drawing({ layout, sums, lanes = layout.node
         <ValueAxis layout={layout} ticks={layout.waitTicks} />
       </g>
       <TimeAxis layout={layout} />
-      <path className={styles["dots"]} strokeWidth={arm * 1.4} d={signs(true, "h.01")} />
-      <path
-        className={styles["crosses"]}
-        data-failures
-        d={signs(false, `m${-arm} ${-arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`)}
-      />
+      <Marks layout={layout} marks={marks} />
     </svg>
   );
 });

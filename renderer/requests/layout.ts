@@ -56,7 +56,7 @@ const clamped = (value: number, least: number, most: number): number =>
   Math.max(least, Math.min(most, value));
 
 /** A name stands at the beginning of its band, in the first row that has room. */
-export function bandsOf(
+function bandsOf(
   { faults, span }: Charted,
   x: Layout["x"],
   rowHeight: number,
@@ -78,7 +78,7 @@ export function bandsOf(
 
 const clockSteps = [10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600].map((seconds) => seconds * 1_000);
 
-export function timeTicksOf({ from, to }: TimeSpan, origin: TimeMs, x: Layout["x"], count: number): Tick[] {
+function timeTicksOf({ from, to }: TimeSpan, origin: TimeMs, x: Layout["x"], count: number): Tick[] {
   const least = (to - from) / count;
   const decimal = [1, 2, 5, 10].map((each) => each * 10 ** Math.floor(Math.log10(least)));
   const step =
@@ -94,7 +94,7 @@ export function timeTicksOf({ from, to }: TimeSpan, origin: TimeMs, x: Layout["x
 }
 
 /** A logarithmic axis around the waits. Refusals that took no time lie on its floor, and requests without an end above it. */
-function waitAxisOf(
+export function waitAxisOf(
   marks: readonly ChartRequest[],
   top: number,
   bottom: number,
@@ -164,7 +164,7 @@ const reach = 8;
 
 /** A cross lies on top of the dots and is larger, so it wins when both are near. */
 export function markAt<Request extends ChartRequest>(
-  { x, yOf }: Layout,
+  { x, yOf }: Pick<Layout, "x" | "yOf">,
   marks: readonly Request[],
   left: number,
   top: number,

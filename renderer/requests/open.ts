@@ -1,14 +1,14 @@
-/** Leads from the chart to the story of a request, or to the row of a fault. */
+/** Leads from the chart to the story of a request, or to the row that began a phase. */
 import { subjectOfEvent } from "../../shared/trace/clients/latest-request.ts";
 import type { ClientOutcome } from "../../shared/trace/impact/figures.ts";
-import type { ChartFault } from "../../shared/trace/impact/sums.ts";
 import { keyAsked } from "../../shared/trace/keys/requests.ts";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
-import type { Key } from "../../shared/ids.ts";
+import type { Key, TimeMs } from "../../shared/ids.ts";
 import { currentOutline } from "../base/session/use-outline.ts";
 import { showEvent } from "../base/show-event.ts";
 import { labStore } from "../base/store.ts";
 import { chooseSubject, showRow } from "../base/subject.ts";
+import { leaveChart } from "./follow-load.ts";
 
 /** Returns false if the outline lists no such row. */
 function chooseRow(isWanted: (row: OutlineRow) => boolean): boolean {
@@ -23,6 +23,7 @@ function chooseRow(isWanted: (row: OutlineRow) => boolean): boolean {
 export async function openRequest({ at, endedAt, events }: ClientOutcome): Promise<void> {
   const { eventLog, session, run, setDetail, openInspector } = labStore.getState();
   const id = events[0]!;
+  leaveChart();
   setDetail("story");
   openInspector(false);
   if (chooseRow((row) => row.kind === "request" && row.events.includes(id)) || session === null) return;
@@ -36,7 +37,8 @@ export async function openRequest({ at, endedAt, events }: ClientOutcome): Promi
   await showEvent(id, span.to);
 }
 
-export function openFault({ row, from }: ChartFault): void {
+/** Chooses the row of the change that began a phase. A phase without one only moves the cursor. */
+export function openPhase(from: TimeMs): void {
   labStore.setState(({ hidden }) => ({ hidden: { ...hidden, inspector: false } }));
-  if (!chooseRow(({ id }) => id === row)) labStore.getState().setCursor(from);
+  if (!chooseRow(({ at, kind }) => at === from && kind !== "request")) labStore.getState().setCursor(from);
 }

@@ -8,7 +8,7 @@ import { Toaster } from "../base/ui/toaster.tsx";
 import { TooltipProvider } from "../base/ui/tooltip.tsx";
 import { scenarioCommands } from "../scenarios/commands.ts";
 import { watchRuns } from "../scenarios/studio.ts";
-import { watchFaultsUnderLoad } from "../requests/follow-faults.ts";
+import { watchLoad } from "../requests/follow-load.ts";
 import { storageOfNode } from "../actions/disk-commands.ts";
 import { Banners } from "./banners.tsx";
 import { clusterCommands, zoneLatencyCommands } from "../controls/cluster-commands.ts";
@@ -129,7 +129,7 @@ export function Shell() {
   useEffect(watchRecordings, []);
   useEffect(watchPresenting, []);
   useEffect(watchRuns, []);
-  useEffect(watchFaultsUnderLoad, []);
+  useEffect(watchLoad, []);
   useEffect(watchChoices, []);
   useEffect(watchAnnotations, []);
   return (

@@ -106,14 +106,22 @@ function thinned<Request extends ChartRequest>(
   return [...slowest.values()];
 }
 
-/** `lengthMs` is the time that the chart shows. `earlier` are the sums of other requests, with the same origin. */
+interface Extent {
+  readonly origin: TimeMs;
+  /** The time that the chart shows. */
+  readonly lengthMs: number;
+  /** A power of two that divides each column, for a chart that stretches a part of its time. */
+  readonly finer?: number;
+}
+
+/** `earlier` are the sums of other requests, with the same origin. */
 export function sumRequests<Request extends ChartRequest>(
   requests: readonly Request[],
-  { origin, lengthMs }: { readonly origin: TimeMs; readonly lengthMs: number },
+  { origin, lengthMs, finer = 1 }: Extent,
   earlier: RequestSums<Request> | null = null,
 ): RequestSums<Request> {
   const fitting = 1_000 * 2 ** Math.ceil(Math.log2((lengthMs > 0 ? lengthMs : 1) / columnsMax / 1_000));
-  const columnMs = Math.max(fitting, earlier?.columnMs ?? 0);
+  const columnMs = Math.max(fitting / finer, earlier?.columnMs ?? 0);
   const byNode = new Map<string, Map<number, { requests: number; failed: number }>>();
   const total = { requests: 0, failed: 0 };
   const add = (node: string, sinceMs: number, count: number, failed: number): void => {
@@ -133,6 +141,6 @@ export function sumRequests<Request extends ChartRequest>(
     .flatMap((node) => [...byNode.get(node)!].map(([column, count]) => ({ node, column, ...count })))
     .sort((a, b) => a.column - b.column);
   const all = requests.concat(earlier?.marks ?? []);
-  const marks = total.requests > unthinnedMax ? thinned(all, origin, columnMs) : all;
+  const marks = total.requests > unthinnedMax ? thinned(all, origin, columnMs * finer) : all;
   return { ...total, origin, columnMs, tallies, marks: marks.sort(requestOrder) };
 }

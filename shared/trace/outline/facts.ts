@@ -137,7 +137,7 @@ export class Facts {
     const witnesses = new Set(earlier?.witnesses);
     for (const { witness } of outcomes) witnesses.add(witness);
     return {
-      sums: sumRequests(outcomes, { origin, lengthMs: end - origin }, earlier?.sums),
+      sums: sumRequests(outcomes, { origin, lengthMs: end - origin, finer: 16 }, earlier?.sums),
       witnesses: [...witnesses].sort(),
     };
   }

@@ -1,0 +1,124 @@
+/** The table of phases with the chart in it, so that each column stands under its part of the chart. */
+import { Fragment, type RefObject, useLayoutEffect, useMemo, useRef, useState } from "react";
+import type { TimeMs } from "../../shared/ids.ts";
+import type { ClientOutcome } from "../../shared/trace/impact/figures.ts";
+import { phaseTable } from "../../shared/trace/impact/phase-table.ts";
+import { eventfulOf, togetherMs } from "../../shared/trace/impact/phases.ts";
+import type { SessionChart } from "../../shared/trace/impact/sums.ts";
+import { currentOutline } from "../base/session/use-outline.ts";
+import { useLab } from "../base/store.ts";
+import { useSize } from "../base/ui/use-size.ts";
+import { describeWhole } from "./describe.ts";
+import { openPhase } from "./open.ts";
+import { type PhaseAxis, phaseAxisOf, type PhaseBand, shadeOf } from "./phase-axis.ts";
+import { PhaseChart } from "./phase-chart.tsx";
+import { PhaseRows } from "./phase-rows.tsx";
+import styles from "./phases.module.css";
+import type { Pointed } from "./request-plot.tsx";
+
+/** In em. */
+const widths = { labels: 17.5, narrowLabels: 13, narrow: 62, phaseMin: 8.5 };
+const headHeight = 4.3;
+
+/** The time of the chosen row of the outline. */
+const useChosenAt = (): TimeMs | undefined =>
+  useLab(({ subject }) =>
+    subject?.row == null ? undefined : currentOutline().rows.find(({ id }) => id === subject.row)?.at,
+  );
+
+/** Keeps the chosen phase in view. Without one, the view follows the newest phase until the user scrolls back. */
+function useScrolling(box: RefObject<HTMLElement | null>, axis: PhaseAxis | null, chosen?: PhaseBand) {
+  const isAtEnd = useRef(true);
+  const [chosenFrom, width] = [chosen?.from, axis?.width];
+  useLayoutEffect(() => {
+    if (chosenFrom !== undefined)
+      box
+        .current!.querySelector("th[aria-current=true]")
+        ?.scrollIntoView({ block: "nearest", inline: "nearest" });
+    else if (isAtEnd.current && width !== undefined) box.current!.scrollLeft = width;
+  }, [box, chosenFrom, width]);
+  return (): void => {
+    const { scrollLeft, scrollWidth, clientWidth } = box.current!;
+    isAtEnd.current = scrollLeft + clientWidth >= scrollWidth - 2;
+  };
+}
+
+/** Lines break only after `at`, so that "node-1" and "8 s" stay whole. */
+const Unbroken = ({ text, at }: { readonly text: string; readonly at: string }) =>
+  text.split(new RegExp(`(?<=${at})`)).map((part, index) => (
+    <Fragment key={index}>
+      <span>{part.trimEnd()}</span>{" "}
+    </Fragment>
+  ));
+
+export function PhasesView({ chart }: { readonly chart: SessionChart }) {
+  const [box, size] = useSize<HTMLDivElement>();
+  const [cursor, chosenAt] = [useLab((state) => state.cursor), useChosenAt()];
+  const [pointed, point] = useState<Pointed<ClientOutcome> | null>(null);
+  const phases = useMemo(() => eventfulOf(chart.phases), [chart]);
+  const { columns, rows, notes } = useMemo(() => phaseTable(phases), [phases]);
+  const [room, em] = [size?.width ?? 0, size?.em ?? 0];
+  const labels = Math.round(em * (room < em * widths.narrow ? widths.narrowLabels : widths.labels));
+  const axis = useMemo(() => {
+    // An idle time after the last request would squeeze the others.
+    const end = Math.min(chart.span.to, chart.sums.marks.at(-1)!.at + Math.max(1_000, chart.sums.columnMs));
+    return em === 0 || phases.length === 0
+      ? null
+      : phaseAxisOf(phases, end, room - labels, em * widths.phaseMin);
+  }, [chart, phases, room, labels, em]);
+  const chosen = axis?.bands.findLast(
+    ({ from }) => chosenAt !== undefined && from <= chosenAt && chosenAt <= from + togetherMs,
+  );
+  const onScroll = useScrolling(box, axis, chosen);
+  return (
+    <>
+      <div ref={box} className={styles["box"]} style={{ scrollPaddingLeft: labels }} onScroll={onScroll}>
+        {axis !== null && (
+          <table aria-label="Phases" style={{ width: labels + axis.width }}>
+            <colgroup>
+              <col style={{ width: labels }} />
+              {axis.bands.map(({ from, left, right, phase }) => (
+                <col key={from} style={{ width: right - left }} data-faults={shadeOf(phase)} />
+              ))}
+            </colgroup>
+            <thead>
+              <tr>
+                <th scope="col">phase</th>
+                {columns.map(({ name, when, from, faults }) => (
+                  <th
+                    key={from}
+                    scope="col"
+                    data-faults={shadeOf({ faults })}
+                    aria-current={from === chosen?.from}
+                  >
+                    <button type="button" title={faults.join("; ") || name} onClick={() => openPhase(from)}>
+                      <b>
+                        <Unbroken text={name} at=" " />
+                      </b>{" "}
+                      <small>
+                        <Unbroken text={when} at=", " />
+                      </small>
+                    </button>
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>
+              <PhaseChart
+                {...{ chart, axis, cursor, pointed, point }}
+                roomEm={size!.height / em - headHeight}
+              />
+              {rows.map((row) => (
+                <PhaseRows key={row.label} row={row} />
+              ))}
+            </tbody>
+          </table>
+        )}
+        {notes.length > 0 && <p className={styles["notes"]}>{notes.join(" ")}</p>}
+      </div>
+      <p className={styles["reading"]} title={describeWhole(chart)}>
+        {pointed?.text ?? describeWhole(chart)}
+      </p>
+    </>
+  );
+}
