@@ -59,7 +59,7 @@ export function describeWhole({ sums, throughput }: SessionChart): string {
     "Click a dot, or the cross of a failure, to see that request's story.",
     sums.marks.length < sums.requests && "Requests that lie close together share a mark.",
     rejected > 0 &&
-      `Full queues rejected ${counted(rejected, "attempt")}; those from outside the lab are not plotted.`,
+      `Queues rejected ${counted(rejected, "attempt")}; those from outside the lab are not plotted.`,
     columns.some(({ capacity }) => capacity !== null) && capacityCaveat,
   ]
     .filter(Boolean)

@@ -3,7 +3,8 @@ import axe from "axe-core";
 import { expect, it } from "vitest";
 import { violationsIn } from "../shell/axe.ts";
 import { useSimulatedWindow } from "../shell/real-window.ts";
-import { subjectButton, viewTab } from "../shell/ways.ts";
+import { loadMenu, outlineRow, subjectButton, viewTab } from "../shell/ways.ts";
+import { judgeScreen } from "../walk/screen-rules.ts";
 
 const real = useSimulatedWindow(3);
 
@@ -34,7 +35,7 @@ it("is one click from the timeline, follows the lab, and leads to a fault's row 
   await real.button("Back to live").waitFor();
   await viewTab(page, "Requests").click();
   await real.enlarge("chart");
-  await view.getByRole("button", { name: "node-3 killed" }).click();
+  await view.getByRole("button", { name: /^node-3 down/ }).click();
   await chosen.getByText("node-3 killed").first().waitFor();
   await view.locator("[data-cursor]").waitFor();
 
@@ -51,5 +52,42 @@ it("is one click from the timeline, follows the lab, and leads to a fault's row 
   await view.getByText(/to node-2: ok after .* During: node-3 killed/).waitFor();
   await page.keyboard.press("Enter");
   await expect.poll(() => subjectButton(page).getAttribute("data-subject")).toBe("key late");
+  expect(real.complaints).toEqual([]);
+});
+
+it("gets the main area when a load starts, and shares it with stories until a view is chosen", async () => {
+  const { page, running } = real;
+  const [view, covered] = [real.panel("chart"), page.locator("[inert] [data-timeline]")];
+  const failures = view.getByRole("row", { name: /^failed \d/ }).getByRole("cell");
+  await viewTab(page, "Storage").click();
+  await loadMenu(page).click();
+  await page.getByRole("menu").getByText("20", { exact: true }).click();
+  await covered.waitFor({ state: "attached" });
+  await expect.poll(() => failures.allTextContents()).toEqual([expect.stringMatching(/^0 of \d\d/)]);
+  await running.call("node.kill", { node: "node-3" });
+  await expect.poll(() => failures.nth(1).textContent()).toMatch(/^[1-9]\d* of/);
+  await running.call("load.set", { running: false });
+  await view.getByRole("button", { name: "failed", exact: true }).press("Enter");
+  await view.getByRole("row", { name: /^at node-3 0 of \d+ [1-9]/ }).waitFor();
+  await page.evaluate(axe.source);
+  expect(await violationsIn(page, '[data-part="chart"]', null)).toEqual([]);
+  expect(await judgeScreen(page, [])).toEqual([]);
+
+  await view.getByRole("slider").press("Shift+ArrowRight");
+  await page.keyboard.press("Enter");
+  await page.getByRole("tab", { name: "Overview", selected: true }).waitFor();
+  expect(await covered.count()).toBe(0);
+  await page.keyboard.press("Escape");
+  await outlineRow(page, "node-3 killed").click();
+  await view
+    .getByRole("columnheader", { name: /^node-3 down/ })
+    .and(page.locator("[aria-current=true]"))
+    .waitFor();
+  await covered.waitFor({ state: "attached" });
+
+  await viewTab(page, "Keys").click();
+  await outlineRow(page, "Load:").click();
+  await real.idle();
+  expect(await view.count()).toBe(0);
   expect(real.complaints).toEqual([]);
 });
