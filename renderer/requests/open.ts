@@ -1,6 +1,7 @@
 /** Leads from the chart to the story of a request, or to the row that began a phase. */
 import { subjectOfEvent } from "../../shared/trace/clients/latest-request.ts";
 import type { ClientOutcome } from "../../shared/trace/impact/figures.ts";
+import { togetherMs } from "../../shared/trace/impact/phases.ts";
 import { keyAsked } from "../../shared/trace/keys/requests.ts";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import type { Key, TimeMs } from "../../shared/ids.ts";
@@ -40,5 +41,8 @@ export async function openRequest({ at, endedAt, events }: ClientOutcome): Promi
 /** Chooses the row of the change that began a phase. A phase without one only moves the cursor. */
 export function openPhase(from: TimeMs): void {
   labStore.setState(({ hidden }) => ({ hidden: { ...hidden, inspector: false } }));
-  if (!chooseRow(({ at, kind }) => at === from && kind !== "request")) labStore.getState().setCursor(from);
+  const isChosen =
+    chooseRow(({ at, kind }) => kind === "fault" && from <= at && at <= from + togetherMs) ||
+    chooseRow(({ at, kind }) => kind !== "request" && at === from);
+  if (!isChosen) labStore.getState().setCursor(from);
 }

@@ -43,8 +43,5 @@ export function phaseAxisOf(
   return { bands, width: bands.at(-1)!.right, x };
 }
 
-export const bandAt = ({ bands }: PhaseAxis, at: TimeMs): PhaseBand | undefined =>
-  bands.findLast(({ from, to }) => from <= at && at <= to);
-
 /** A phase is shaded by the number of its faults: none, one, or more. */
 export const shadeOf = ({ faults }: Pick<Phase, "faults">): number => Math.min(2, faults.length);

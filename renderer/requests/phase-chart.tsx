@@ -4,12 +4,13 @@ import type { TimeMs } from "../../shared/ids.ts";
 import type { ClientOutcome } from "../../shared/trace/impact/figures.ts";
 import type { SessionChart } from "../../shared/trace/impact/sums.ts";
 import { labStore } from "../base/store.ts";
+import { Aloud } from "../base/ui/aloud.tsx";
 import { useSize } from "../base/ui/use-size.ts";
 import styles from "./chart.module.css";
 import { describeBar } from "./describe.ts";
 import { Marks } from "./drawing.tsx";
 import { openRequest } from "./open.ts";
-import { bandAt, type PhaseAxis, shadeOf } from "./phase-axis.ts";
+import { type PhaseAxis, shadeOf } from "./phase-axis.ts";
 import { barsOf } from "./phase-bars.ts";
 import { layOutPlots, leastHeightOf, type PhasePlots, type Plot } from "./phase-plots.ts";
 import table from "./phases.module.css";
@@ -96,7 +97,8 @@ export function PhaseChart({ chart, axis, roomEm, cursor, pointed, point }: Prop
     describeBar(bars.find(({ right }) => left < right) ?? bars.at(-1)!, origin);
   return (
     <tr className={table["plots"]}>
-      <th scope="row" aria-label="Chart">
+      <th scope="row">
+        <Aloud>chart</Aloud>
         <div style={{ minHeight: `${leastHeightOf(bars, roomEm)}em` }} />
         <div className={table["scales"]} aria-hidden>
           {layout !== null && <Scales plots={layout.plots} />}
@@ -109,9 +111,9 @@ export function PhaseChart({ chart, axis, roomEm, cursor, pointed, point }: Prop
               {...{ layout, pointed, point, describeAt }}
               charted={chart}
               cursor={
-                cursor === null || bandAt(axis, cursor) === undefined
+                cursor === null || cursor < axis.bands[0]!.from
                   ? null
-                  : { left: axis.x(cursor), top: 0, height: layout.height }
+                  : { left: Math.min(axis.x(cursor), axis.width - 1), top: 0, height: layout.height }
               }
               onRequest={(request) => void openRequest(request)}
               onMoment={labStore.getState().setCursor}

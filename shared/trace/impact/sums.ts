@@ -12,6 +12,8 @@ import type { ClientOutcome, RequestCount, Witness } from "./figures.ts";
 import type { Phase } from "./phases.ts";
 
 const columnsMax = 80;
+/** `finer` divides no column beyond this. */
+const finestMs = 125;
 /** Of more requests, those that would cover each other share the mark of the slowest. */
 const unthinnedMax = 5_000;
 const places = { perColumn: 4, perDecade: 16 };
@@ -121,7 +123,7 @@ export function sumRequests<Request extends ChartRequest>(
   earlier: RequestSums<Request> | null = null,
 ): RequestSums<Request> {
   const fitting = 1_000 * 2 ** Math.ceil(Math.log2((lengthMs > 0 ? lengthMs : 1) / columnsMax / 1_000));
-  const columnMs = Math.max(fitting / finer, earlier?.columnMs ?? 0);
+  const columnMs = Math.max(fitting / finer, Math.min(fitting, finestMs), earlier?.columnMs ?? 0);
   const byNode = new Map<string, Map<number, { requests: number; failed: number }>>();
   const total = { requests: 0, failed: 0 };
   const add = (node: string, sinceMs: number, count: number, failed: number): void => {
@@ -141,6 +143,6 @@ export function sumRequests<Request extends ChartRequest>(
     .flatMap((node) => [...byNode.get(node)!].map(([column, count]) => ({ node, column, ...count })))
     .sort((a, b) => a.column - b.column);
   const all = requests.concat(earlier?.marks ?? []);
-  const marks = total.requests > unthinnedMax ? thinned(all, origin, columnMs * finer) : all;
+  const marks = total.requests > unthinnedMax ? thinned(all, origin, Math.max(fitting, columnMs)) : all;
   return { ...total, origin, columnMs, tallies, marks: marks.sort(requestOrder) };
 }

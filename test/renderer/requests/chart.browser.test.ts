@@ -59,7 +59,7 @@ it("gets the main area when a load starts, and shares it with stories until a vi
   const { page, running } = real;
   const [view, covered] = [real.panel("chart"), page.locator("[inert] [data-timeline]")];
   const failures = view.getByRole("row", { name: /^failed \d/ }).getByRole("cell");
-  await viewTab(page, "Storage").click();
+  await viewTab(page, "Events").click();
   await loadMenu(page).click();
   await page.getByRole("menu").getByText("20", { exact: true }).click();
   await covered.waitFor({ state: "attached" });

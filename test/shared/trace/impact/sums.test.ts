@@ -109,5 +109,5 @@ it("counts the requests that a long session has forgotten, and keeps the marks o
   expect(witnesses).toEqual(["client", "node"]);
   expect(sums.marks.length).toBeLessThan(5_000);
   expect([500, 700].map((id) => sums.marks.includes(all[id]!))).toEqual([true, true]);
-  expect(sums).toEqual(sumRequests(all.toReversed(), { origin, lengthMs }));
+  expect(sums).toEqual(sumRequests(all.toReversed(), { origin, lengthMs, finer: 16 }));
 });
