@@ -35,7 +35,7 @@ function useScrolling(box: RefObject<HTMLElement | null>, axis: PhaseAxis | null
       box
         .current!.querySelector("th[aria-current=true]")
         ?.scrollIntoView({ block: "nearest", inline: "nearest" });
-    else if (isAtEnd.current && width !== undefined) box.current!.scrollLeft = width;
+    else if (isAtEnd.current && width !== undefined) box.current!.scrollTo({ left: width });
   }, [box, chosenFrom, width]);
   return (): void => {
     const { scrollLeft, scrollWidth, clientWidth } = box.current!;
