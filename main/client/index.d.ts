@@ -2260,9 +2260,11 @@ export interface SeedFigures extends RunFigures {
 /** It is plain JSON. */
 export interface RunFigures {
   readonly whole: Figures;
+  /** As tables show them, from the first one with a request on. */
+  readonly phases: readonly Phase[];
   /** The faults that lasted, in the order of their beginning. Each ends at the command that ends it. */
   readonly faults: readonly FaultFigures[];
-  /** The faults for as long as they were active, as tables show them. A kill lasts until the node has started. */
+  /** The faults for as long as they were active. A kill lasts until the node has started. */
   readonly intervals: readonly IntervalFigures[];
 }
 
@@ -2326,8 +2328,87 @@ export interface AnomalyFact {
  */
 export type Witness = "client" | "node" | "old" | "part";
 
+/** It is plain JSON. */
+export interface Phase {
+  /** What is in force: "normal", "eu-c and node-1 down", "load 30/s". */
+  readonly name: string;
+  /** On the clock of the events. `to` is null for the last phase. */
+  readonly from: TimeMs;
+  readonly to: TimeMs | null;
+  /** Since the session began. */
+  readonly startMs: number;
+  readonly faults: readonly string[];
+  /** The settings that differ from those with which the requests, or the lab's load, began. */
+  readonly changed: Settings;
+  /** The kinds of the changes that began it, and of the first change of the next phase. */
+  readonly begunBy: readonly ChangeKind[];
+  readonly endedBy: ChangeKind | null;
+  /** Null if a very long recording has more requests since then than its index keeps. */
+  readonly figures: PhaseFigures | null;
+  /** The members that did not run when it began. */
+  readonly unavailable: readonly string[];
+  /** It adds a fault to a cluster whose requests were failing already. */
+  readonly isAlreadyFailing?: true;
+  /** Only after a fault has ended, or after a failing phase. Absent where the requests do not tell. */
+  readonly recovery?: Recovery;
+  /** It ran in slow motion. */
+  readonly isSlow?: true;
+  /** The recording of a joined cluster lacks events of this time. */
+  readonly hasGap?: true;
+}
+
+/** What somebody can change apart from faults, each in a few words: "load 30/s", "no capacity limit". */
+export type Settings = { readonly [Kind in SettingKind]?: string };
+
+export type SettingKind = "capacity" | "client" | "leader" | "load" | "membership" | "speed" | "zone-latency";
+
+export type ChangeKind = "fault" | "fault-end" | "load-stop" | "capacity-off" | SettingKind;
+
+export interface PhaseFigures extends Figures, LateCount, Pick<PhaseTally, "isFailing"> {
+  /** The longest request queue of any node. Null without a capacity. */
+  readonly queue: number | null;
+  /** The terms for which a member of a Raft group has asked for votes. */
+  readonly elections: number;
+  /** Each read was judged, so that no stale read means something. */
+  readonly findsStaleReads: boolean;
+  /** Only those that got a request. */
+  readonly parts: readonly PhasePart[];
+}
+
+export interface LateCount {
+  /** The part of `failed` that failed only after the next change. */
+  readonly failedLater: number;
+}
+
+export interface PhaseTally extends LateCount, Pick<Figures, "requests" | "failed" | "failures" | "witness"> {
+  readonly attempts?: number;
+  /** Requests were still failing at its end. */
+  readonly isFailing: boolean;
+}
+
+/** The requests that were sent to a zone, to a side of the faults in force, or to a node. */
+export interface PhasePart extends RequestCount, LateCount, Pick<Figures, "reads" | "writes"> {
+  readonly kind: "zone" | "side" | "node";
+  /** "zone eu-a", "nodes 4, 5", "node-2 (down)", "node-1". */
+  readonly name: string;
+  readonly nodes: readonly string[];
+}
+
+/** It is plain JSON. */
+export interface Recovery {
+  readonly isRecovered: boolean;
+  /** From the end of the fault, or the beginning of the phase, to the beginning of the last failed request. 0 if none has failed. */
+  readonly ms: number;
+  /** Failures after a recovery. */
+  readonly isolated: number;
+  /** Before a recovery, with retries: the share of the attempts that were retries. */
+  readonly retryShare?: number;
+  /** The same with a capacity: the attempts, as a multiple of what the nodes could admit. */
+  readonly overload?: number;
+}
+
 export interface FaultFigures
-  extends Pick<FaultPeriod, "title" | "sides" | "zones">, Pick<Phases, "alongside"> {
+  extends Pick<FaultPeriod, "title" | "sides" | "zones">, Pick<FaultSpans, "alongside"> {
   readonly during: Figures;
 }
 
@@ -2345,7 +2426,7 @@ export interface TimeSpan {
   readonly to: TimeMs;
 }
 
-export interface Phases {
+export interface FaultSpans {
   readonly before: TimeSpan;
   readonly during: TimeSpan;
   readonly after: TimeSpan | null;
@@ -2362,19 +2443,6 @@ export interface IntervalFigures extends FaultFigures {
   readonly after?: Figures;
   /** Absent where the requests do not tell. */
   readonly recovery?: Recovery;
-}
-
-/** It is plain JSON. */
-export interface Recovery {
-  readonly isRecovered: boolean;
-  /** From the end of the fault, or the beginning of the phase, to the beginning of the last failed request. 0 if none has failed. */
-  readonly ms: number;
-  /** Failures after a recovery. */
-  readonly isolated: number;
-  /** Before a recovery, with retries: the share of the attempts that were retries. */
-  readonly retryShare?: number;
-  /** The same with a capacity: the attempts, as a multiple of what the nodes could admit. */
-  readonly overload?: number;
 }
 
 export interface MeasuredRun extends RunFigures {

@@ -51,6 +51,8 @@ import {
   sqliteCompanions,
 } from "./run-files.ts";
 import { runFiles } from "./run-file-names.ts";
+import type { Phase } from "../../shared/trace/impact/phases.ts";
+import { phasesOfRun } from "../../shared/trace/outline/run-figures.ts";
 import { aboutSeeds, clockOf, runPage, runReport, type CommandFacts } from "../../shared/report/run.ts";
 import type { Report } from "../../shared/report/types.ts";
 import { writeReportFile } from "../transfer/report-file.ts";
@@ -95,6 +97,8 @@ export interface LeftRun extends Pick<FinishedRun, "world" | "ms"> {
   readonly page: string | null;
   /** The files with what the nodes have printed, as a pattern for a shell. */
   readonly output: string | null;
+  /** They are measured only when asked for. */
+  readonly phases: () => readonly Phase[];
 }
 
 /** Converts a simulated run to the form in which its folder stores it. */
@@ -364,6 +368,7 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
     report,
     reportFile,
     output,
+    phases: () => phasesOfRun(record.events),
     events: record.events.length,
     page: page && join(folder, pageName),
   };

@@ -16,7 +16,6 @@ import { filters, findRow, type Line, lineAt, linesOf, type Unfolding } from "./
 import styles from "./outline.module.css";
 import { RowDetails, RowExplanation } from "./row-details.tsx";
 import { useScrolling } from "./use-scrolling.ts";
-import { impactSummary } from "../../shared/trace/impact/table.ts";
 import { withBriefValues } from "../../shared/events/traced-value.ts";
 
 interface Props {
@@ -185,7 +184,7 @@ interface HeadProps {
 /** A row of the outline: its time, its title and its outcome. Long texts wrap, and very long values are shortened. */
 const RowHead = memo(({ row, hasDetails, number }: HeadProps) => {
   const { at, title, impact, rows = [] } = row;
-  const cost = impact === undefined || hasDetails || number !== undefined ? null : impactSummary(impact);
+  const cost = hasDetails || number !== undefined ? null : (impact?.figure ?? null);
   const outcome = cost ?? row.outcome;
   return (
     <div className={styles["head"]}>
@@ -202,7 +201,7 @@ const RowHead = memo(({ row, hasDetails, number }: HeadProps) => {
           <span
             className={styles["outcome"]}
             data-long={outcome.length > besideTitleMax}
-            data-failed={cost !== null || filters.failed(row) || rows.some(filters.failed)}
+            data-failed={(cost !== null && impact!.isBad) || filters.failed(row) || rows.some(filters.failed)}
           >
             <WholeNames text={withBriefValues(outcome)} />
           </span>

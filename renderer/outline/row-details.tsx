@@ -15,8 +15,6 @@ import { requestEventOf, useData } from "../data/operations.ts";
 import { followUpOf } from "../data/requests.ts";
 import styles from "./outline.module.css";
 import { kindIn } from "../base/kind-views.ts";
-import { ImpactView } from "../base/ui/impact-view.tsx";
-import { tableOfRow } from "../../shared/trace/impact/table.ts";
 import { ConditionsNote } from "../base/conditions-note.tsx";
 import { ComparisonView } from "../causes/compared-table.tsx";
 import { withBriefValues } from "../../shared/events/traced-value.ts";
@@ -62,7 +60,10 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
   );
   const isLive = useLab(({ mode }) => mode.kind === "live");
   const canExport = useLab(({ isPage, subject }) => !isPage && subject?.row === row.id);
-  const canTry = useLab((state) => row.kind === "fault" && isEnabled(findCommand("experiment.new")!, state));
+  const canTry = useLab(
+    (state) =>
+      (row.kind === "fault" || row.impact !== undefined) && isEnabled(findCommand("experiment.new")!, state),
+  );
   const explain = useCallback(
     (inquiry: Inquiry) => (isRead ? explainRow(inquiry, row) : null),
     [row, isRead],
@@ -76,14 +77,18 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
   const followUp = isLive && row.kind === "request" && sent !== undefined ? followUpOf(sent) : null;
   const { RequestFacts } = kindIn(eventLog);
   const event = row.kind === "request" ? eventLog.event(row.events[0] ?? 0) : undefined;
-  const table = tableOfRow(row);
-  if (explanation === null && followUp === null && !canExport && table === null) return null;
+  const { impact } = row;
+  if (explanation === null && followUp === null && !canExport && impact === undefined) return null;
   return (
     <div className={styles["details"]} data-details>
       {explanation !== null && <Account explanation={explanation} />}
-      {table !== null && <ImpactView table={table} />}
-      {row.impact !== undefined && (
-        <ConditionsNote from={row.impact.span.from} to={row.impact.span.to ?? Infinity} />
+      {impact !== undefined && (
+        <>
+          <p>
+            <WholeNames text={impact.sentence} />
+          </p>
+          <ConditionsNote from={impact.span.from} to={impact.span.to ?? Infinity} />
+        </>
       )}
       {RequestFacts && event && <RequestFacts eventLog={eventLog} event={event} />}
       {explanation?.list !== undefined && (

@@ -7,8 +7,9 @@ import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import { ExplanationView } from "../proof/explanation-view.tsx";
 import type { TimelineLink } from "../proof/step-view.tsx";
 import { CourseView } from "./course-view.tsx";
+import { PhaseTableView } from "./phase-table-view.tsx";
 import styles from "./report.module.css";
-import { EvidenceSection, ImpactSection, Section } from "./tables.tsx";
+import { EvidenceSection, Section } from "./tables.tsx";
 
 const icons = { holds: CircleCheck, violated: CircleX, unknown: CircleHelp };
 
@@ -58,7 +59,11 @@ export function ReportView({ page }: { readonly page: ReportPage }) {
         </Section>
       )}
       <EvidenceSection report={page} />
-      <ImpactSection tables={page.impacts ?? []} />
+      {page.phases !== undefined && (
+        <Section title="Requests in each phase">
+          <PhaseTableView table={page.phases} />
+        </Section>
+      )}
       {course !== null && course.bars.length > 0 && (
         <CourseView course={course} timing={page.timing} recorded={page.requests} />
       )}

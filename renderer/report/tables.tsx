@@ -2,10 +2,9 @@
 import type { ReactNode } from "react";
 import { describeError } from "../../shared/checks/evidence/error-counts.ts";
 import { labelled, msText, requestRows, shownLatencies } from "../../shared/report/timing.ts";
-import type { FaultTable, Report, Timing } from "../../shared/report/types.ts";
-import { capitalised, counted } from "../../shared/text/phrases.ts";
+import type { Report, Timing } from "../../shared/report/types.ts";
+import { capitalised } from "../../shared/text/phrases.ts";
 import styles from "./report.module.css";
-import { ImpactView } from "../base/ui/impact-view.tsx";
 
 export function Section({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   return (
@@ -108,35 +107,5 @@ export function TimingTables({ timing }: { readonly timing: Timing }) {
         ])}
       />
     </div>
-  );
-}
-
-/** A storm has many faults. The rest are behind a fold. */
-const faultsShown = 6;
-
-const faultGrid = (tables: readonly FaultTable[]): ReactNode => (
-  <div className={styles["impacts"]}>
-    {tables.map((table, index) => (
-      <div key={index}>
-        <h3>{table.title}</h3>
-        <ImpactView table={table} />
-      </div>
-    ))}
-  </div>
-);
-
-export function ImpactSection({ tables }: { readonly tables: readonly FaultTable[] }) {
-  if (tables.length === 0) return null;
-  const rest = tables.slice(faultsShown);
-  return (
-    <Section title="Requests during each fault">
-      {faultGrid(tables.slice(0, faultsShown))}
-      {rest.length > 0 && (
-        <details>
-          <summary>{counted(rest.length, "more fault")}</summary>
-          {faultGrid(rest)}
-        </details>
-      )}
-    </Section>
   );
 }

@@ -3,8 +3,9 @@ import type { History, Outcome } from "../checks/types.ts";
 import type { RecordedEvent } from "../events/event.ts";
 import type { RunRecord } from "../scenario/run.types.ts";
 import { isAttempt, type Request, requestsIn } from "../scenario/workload/requests.ts";
-import { describeRecovery } from "../trace/impact/recovery.ts";
-import { runFigures } from "../trace/outline/run-figures.ts";
+import { describeRecovery, eventfulOf } from "../trace/impact/phases.ts";
+import { phasesOfRun } from "../trace/outline/run-figures.ts";
+import { capitalised } from "../text/phrases.ts";
 import { latencyOf } from "./timing.ts";
 import type { RequestCount, Timing } from "./types.ts";
 
@@ -21,13 +22,18 @@ function countOf(f: string, requests: readonly Request[]): RequestCount {
   };
 }
 
-/** Of the fault that began last. */
+/** Of the fault that ended last. */
 function recoveryIn(events: readonly RecordedEvent[]): string | undefined {
-  const faults = events.length === 0 ? [] : runFigures(events).intervals;
-  const last = faults.at(-1);
-  if (last?.recovery === undefined) return undefined;
-  const sentence = describeRecovery(last.recovery, last.alongside.length > 0);
-  return faults.length > 1 ? `Last fault: ${last.title}. ${sentence}` : sentence;
+  const phases = eventfulOf(phasesOfRun(events));
+  const hit = phases.filter(({ begunBy }) => begunBy.includes("fault"));
+  const last = phases.findLast((phase) => hit.includes(phase) || phase.begunBy.includes("fault-end"));
+  const since = `the ${hit.length > 1 ? "last " : ""}fault ended`;
+  const words = last && describeRecovery(last, since, last === phases.at(-1));
+  if (words == null) return undefined;
+  const before = hit[0]?.isAlreadyFailing
+    ? ` It was already failing before the ${hit.length > 1 ? "first " : ""}fault.`
+    : "";
+  return `${capitalised(words)}.${last!.recovery!.isRecovered ? "" : before}`;
 }
 
 /** Empty without a configured client. The names and outcomes are those of `history`, where a cas that does not match is ok. */

@@ -15,11 +15,10 @@ import { describeExpected } from "./expected.ts";
 import { requestsOfRun } from "./requests.ts";
 import { retriedTiming } from "./retried.ts";
 import { timingOf } from "./timing.ts";
-import type { Course, FaultTable, Finding, Report, ReportPage } from "./types.ts";
+import type { Course, Finding, Report, ReportPage } from "./types.ts";
 import { conditionRemarks, conditionsOf, describeConditions } from "../trace/conditions.ts";
-import { impactTable } from "../trace/impact/table.ts";
+import { exportedTable } from "../trace/impact/phase-table.ts";
 import { OutlineFold } from "../trace/outline/fold.ts";
-import { elapsed } from "../text/time.ts";
 import { standstillWarnings } from "../trace/standstills.ts";
 
 /** What a command knows of a run, and the run does not. */
@@ -113,10 +112,12 @@ export function runPage(report: Report, { record, history, events, isVirtual }: 
   return {
     ...report,
     course,
-    impacts: [],
     ...(history.length > 0 && events.length > 0 && outlined(events, first, timed, course, report)),
   };
 }
+
+/** A storm has many more. */
+const phasesMax = 40;
 
 /** They come from the outline, so that the report and the window agree. */
 function outlined(
@@ -125,7 +126,7 @@ function outlined(
   history: History,
   course: Course,
   { timing }: Report,
-): Pick<ReportPage, "impacts" | "requests"> {
+): Pick<ReportPage, "phases" | "requests"> {
   const fold = new OutlineFold(events[0]!);
   fold.take(events);
   const requests = requestsOfRun(fold, first, history, events);
@@ -135,18 +136,9 @@ function outlined(
   );
   // A recording may lack operations, and a page has no room for very many.
   const isWhole = course.leftOut === 0 && requests.all.length >= course.bars.length - retries;
-  return { impacts: faultTables(fold, first), ...(isWhole && { requests }) };
-}
-
-function faultTables(fold: OutlineFold, first: number): FaultTable[] {
-  return fold.read().outline.rows.flatMap(({ at, title, outcome, impact }) =>
-    impact === undefined
-      ? []
-      : {
-          ...impactTable(impact),
-          title: `At ${elapsed(at - first, 100)}: ${title}${outcome ? `, ${outcome}` : ""}`,
-        },
-  );
+  const phases = exportedTable(fold.phases(), phasesMax);
+  const hasChanges = phases.columns.length > 1 || phases.columns.some(({ faults }) => faults.length > 0);
+  return { ...(hasChanges && { phases }), ...(isWhole && { requests }) };
 }
 
 /** The operations whose request or reply is one of these events. */

@@ -5,7 +5,7 @@
 import type { ErrorCount, Outcome } from "../checks/types.ts";
 import type { Explanation } from "../explain/explanation.ts";
 import type { ChartRequest } from "../trace/impact/sums.ts";
-import type { ImpactTable } from "../trace/impact/table.ts";
+import type { PhaseTable } from "../trace/impact/phase-table.ts";
 
 export type VerdictName = "holds" | "violated" | "unknown";
 
@@ -134,12 +134,6 @@ export interface Course {
   readonly leftOut: number;
 }
 
-/** What the clients saw around one fault of a run. */
-export interface FaultTable extends ImpactTable {
-  /** "At 10.2 s: Nodes 4, 5 cut off, for 15 s" */
-  readonly title: string;
-}
-
 export interface ReportRequest extends ChartRequest {
   /** The place of its bar in the course, if that is known. */
   readonly bar: number | undefined;
@@ -153,8 +147,8 @@ export interface ReportRequests {
 export interface ReportPage extends Report {
   /** Without it, the chart shows the operations of the course. */
   readonly requests?: ReportRequests;
-  /** In the order of time. */
-  readonly impacts?: readonly FaultTable[];
+  /** Absent if nothing was changed while requests were sent. */
+  readonly phases?: PhaseTable;
   readonly course: Course | null;
   /** The page beside this one that has the run's timeline. */
   readonly timeline?: string | undefined;

@@ -249,9 +249,12 @@ export const slowMotionCaveat = "At real speed, the times and the number of fail
 export const hasSlowMotion = (conditions: readonly Condition[]): boolean =>
   conditions.some(({ kind }) => kind === "slow");
 
-/** The paragraph for an export; none if everything was the default. */
-export function conditionRemarks(conditions: readonly Condition[]): string[] {
-  const caveat = hasSlowMotion(conditions) ? ` ${slowMotionCaveat}` : "";
+/** The paragraph for an export; none if everything was the default. `isSlow`: slow motion has affected what it shows. */
+export function conditionRemarks(
+  conditions: readonly Condition[],
+  isSlow: boolean = hasSlowMotion(conditions),
+): string[] {
+  const caveat = isSlow ? ` ${slowMotionCaveat}` : "";
   return conditions.length === 0
     ? []
     : [`Conditions: ${describeConditions(conditions).join("; ")}.${caveat}`];

@@ -81,12 +81,13 @@ export async function withRunFolder<Result>(
 }
 
 /** The fields of `--json` that all three commands have. */
-export const leftJson = ({ folder, page, reportFile, report }: LeftRun): object => ({
+export const leftJson = ({ folder, page, reportFile, report, phases }: LeftRun): object => ({
   folder,
   page: page ?? undefined,
   report: reportFile,
   ...report.timing,
   conditions: report.conditions,
+  phases: phases(),
 });
 
 export const againCommand = (command: string, named: NamedScenario, seed: number): string =>

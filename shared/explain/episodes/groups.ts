@@ -19,7 +19,7 @@ export interface Group {
   readonly example: OutlineRow;
 }
 
-/** The time of all its rows, with their causes and effects, and that of its table. */
+/** The time of all its rows, with their causes and effects, and that of the phases that its sentence speaks of. */
 export function wholeSpanOf({ rows, example }: Group): { readonly from: number; readonly to: number } {
   const times = [example, ...rows].flatMap(({ at, subject: { span } }) => [span?.from ?? at, span?.to ?? at]);
   if (example.impact !== undefined) times.push(example.impact.span.from, example.impact.span.to ?? Infinity);

@@ -1,8 +1,16 @@
 /** One row of a table of runs side by side: a figure's range over the seeds of each column, in words and as a bar. */
 import { counted, withCommas } from "../../text/phrases.ts";
 import type { Figures, RequestCount } from "../../trace/impact/figures.ts";
-import { describeRecoveryMs, type Recovery } from "../../trace/impact/recovery.ts";
-import { describeAttempts, describeMs, describePercent, percentFrom } from "../../trace/impact/table.ts";
+import { recoveryCell } from "../../trace/impact/phase-table.ts";
+import type { Phase } from "../../trace/impact/phases.ts";
+import { describeRecoveryMs } from "../../trace/impact/recovery.ts";
+import {
+  describeAttempts,
+  describeMs,
+  describePercent,
+  noFigure,
+  percentFrom,
+} from "../../trace/impact/table.ts";
 
 export interface Cell {
   /** "38 %", or "36 to 41 %" if the seeds differ. */
@@ -19,14 +27,12 @@ export interface Row {
 }
 
 /** For each column, the figures of each seed. */
-export type Samples = readonly (readonly Figures[])[];
+export type Samples<Of = Figures> = readonly (readonly Of[])[];
 
 interface Reading {
   readonly value: number;
   readonly text: string;
 }
-
-export const noFigure = "–";
 
 /** A unit that both ends share stands once: "12 to 14 ms". */
 export function describeRange(low: string, high: string): string {
@@ -36,10 +42,10 @@ export function describeRange(low: string, high: string): string {
 }
 
 /** Without `full`, the row's highest figure fills a bar. */
-function rowOf(
+function rowOf<Of>(
   { label, tone, full }: Omit<Row, "cells"> & { readonly full?: number | undefined },
-  samples: Samples,
-  read: (figures: Figures) => Reading | null,
+  samples: Samples<Of>,
+  read: (figures: Of) => Reading | null,
 ): Row {
   const columns = samples.map((seeds) =>
     seeds.flatMap((each) => read(each) ?? []).sort((a, b) => a.value - b.value),
@@ -58,7 +64,11 @@ function rowOf(
 }
 
 /** Always in percent, so that a column has one unit. A share of few requests has their number in its label. */
-export function shareRow(label: string, samples: Samples, countOf: (each: Figures) => RequestCount): Row {
+export function shareRow<Of>(
+  label: string,
+  samples: Samples<Of>,
+  countOf: (each: Of) => Omit<RequestCount, "unknown">,
+): Row {
   const totals = samples.flat().flatMap((each) => countOf(each).requests || []);
   const [fewest, most] = [Math.min(...totals), Math.max(...totals)];
   const base = `${fewest === most ? "" : `${fewest} to `}${counted(most, "request")}`;
@@ -74,11 +84,11 @@ export function shareRow(label: string, samples: Samples, countOf: (each: Figure
   );
 }
 
-export const countRow = (
+export const countRow = <Of>(
   label: string,
   tone: Row["tone"],
-  samples: Samples,
-  countOf: (each: Figures) => number,
+  samples: Samples<Of>,
+  countOf: (each: Of) => number,
 ): Row =>
   rowOf({ label, tone }, samples, (each) => ({ value: countOf(each), text: withCommas(countOf(each)) }));
 
@@ -89,30 +99,36 @@ export const attemptsRow = (samples: Samples): Row =>
       : { value: (each.attempts ?? each.requests) / each.requests, text: describeAttempts(each) },
   );
 
-/** For each column, the recovery in each seed that tells. A full bar is a cluster that has not recovered. */
-export function recoveryRow(columns: readonly (readonly Recovery[])[]): Row {
-  const longestMs = Math.max(...columns.flat().map(({ ms }) => ms));
-  const cells = columns.map((seeds): Cell => {
-    const times = seeds.flatMap(({ isRecovered, ms }) => (isRecovered ? ms : [])).sort((a, b) => a - b);
-    const [low = 0, high = 0, down] = [times[0], times.at(-1), seeds.length - times.length];
-    if (down > 0) {
-      const share = times.length === 0 ? "" : ` in ${down} of ${seeds.length}`;
+/** Of the seeds that tell. A full bar is a cluster that is still failing. */
+export function recoveryRow(columns: Samples<Phase>): Row {
+  const longestMs = Math.max(1, ...columns.flat().map(({ recovery }) => recovery?.ms ?? 0));
+  const cells = columns.map((all): Cell => {
+    const seeds = all.filter((phase) => recoveryCell(phase).text !== "");
+    const times = seeds
+      .flatMap(({ recovery }) => (recovery?.isRecovered ? recovery.ms : []))
+      .sort((a, b) => a - b);
+    const [low = 0, high = 0] = [times[0], times.at(-1)];
+    const down = seeds.map(recoveryCell).filter(({ isBad }) => isBad);
+    if (down.length > 0) {
+      // Nothing is said of a seed in which the cluster was not failing before a fault.
+      const of = all.some(({ isAlreadyFailing }) => isAlreadyFailing) ? all : seeds;
+      const share = down.length === of.length ? "" : ` in ${down.length} of ${of.length}`;
       return {
-        text: `not recovered${share}`,
-        bar: { low: times.length === 0 ? 1 : low / longestMs, high: 1 },
+        text: `${down[0]!.text}${share}`,
+        bar: { low: share === "" ? 1 : low / longestMs, high: 1 },
       };
     }
-    if (high === 0) return { text: seeds.length === 0 ? noFigure : "immediate", bar: null };
+    if (high === 0) return { text: seeds.length === 0 ? noFigure : "at once", bar: null };
     const text = describeRange(describeRecoveryMs(low), describeRecoveryMs(high));
     return { text, bar: { low: low / longestMs, high: high / longestMs } };
   });
   return { label: "recovery", tone: "failure", cells };
 }
 
-export const timeRow = (
+export const timeRow = <Of>(
   label: string,
-  samples: Samples,
-  msOf: (each: Figures) => number | null | undefined,
+  samples: Samples<Of>,
+  msOf: (each: Of) => number | null | undefined,
   fullMs?: number,
 ): Row =>
   rowOf({ label, tone: "plain", full: fullMs }, samples, (each) => {

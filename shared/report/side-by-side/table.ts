@@ -1,15 +1,26 @@
 /**
- * A table of runs side by side: what the clients saw during each fault, and in all. The terminal, the window and the
- * exported page print the same table. A column has one run for each seed. Columns may have different faults.
+ * A table of runs side by side: what the clients saw in each phase, and in all. The terminal, the window and the
+ * exported page print the same table. A column has one run for each seed. Columns may have different phases.
  */
-import { counted, ordinal } from "../../text/phrases.ts";
+import { capitalised } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
-import { anomalyLabels, caveats, describeUnseen, hasRetries, retriesNote } from "../../trace/impact/table.ts";
+import type { Figures } from "../../trace/impact/figures.ts";
+import type { PhaseFigures, PhasePart } from "../../trace/impact/phase-figures.ts";
+import { failedLaterLabel, keyOfPart, partsIn, recoveryCell } from "../../trace/impact/phase-table.ts";
+import { harmOf, worstOf } from "../../trace/impact/phases.ts";
+import {
+  anomalyLabels,
+  caveats,
+  describeUnseen,
+  hasRetries,
+  noFigure,
+  retriesNote,
+} from "../../trace/impact/table.ts";
+import { type MatchedPhase, matchPhases, type MeasuredPhase } from "./matching.ts";
 import {
   attemptsRow,
   countRow,
   describeRange,
-  noFigure,
   recoveryRow,
   type Row,
   type Samples,
@@ -17,13 +28,10 @@ import {
   timeRow,
 } from "./rows.ts";
 import type { RunFigures } from "../../trace/outline/run-figures.ts";
-import { togetherMs } from "../../trace/impact/fault-spans.ts";
-import { countAt, groupLabel, groupsOf, type NodeGroup } from "../../trace/impact/groups.ts";
 
-/** Of more faults, those with the most failed requests are listed. */
-const faultsMax = 12;
-const namedMax = 3;
-/** A fault's section has a median only if it is this many times that of the whole run, or of another column. */
+/** Of more phases, the first and the worst are listed. */
+const phasesMax = 12;
+/** The phases have their medians only if one is this many times another. The same holds for zones. */
 const slowerFactor = 2;
 /** Medians that are closer than this count as alike. */
 const slowerMs = 50;
@@ -52,143 +60,80 @@ export interface SideBySide {
   readonly notes: readonly string[];
 }
 
-/** Faults of two runs are the same if their titles and turns are. A run's first fault of a title has turn 1. */
-type FaultFigures = RunFigures["intervals"][number] & { readonly turn: number; readonly place: number };
-
-/** One fault, in each run that has it. */
-interface MatchedFault {
-  readonly found: readonly FaultFigures[];
-  readonly byColumn: readonly (readonly FaultFigures[])[];
-  readonly samples: Samples;
-  /** The titles of the faults that began and ended with it, and have no section of their own. */
-  readonly partners?: readonly string[];
-}
-
-const keyOf = ({ title, turn }: FaultFigures): string => `${turn} ${title}`;
 const kinds = ["reads", "writes"] as const;
-
-function faultsIn({ runs }: Column): FaultFigures[] {
-  return runs.flatMap(({ intervals }) => {
-    const turns = new Map<string, number>();
-    return intervals.map((fault, place) => {
-      const turn = (turns.get(fault.title) ?? 0) + 1;
-      turns.set(fault.title, turn);
-      return { ...fault, turn, place };
-    });
-  });
-}
-
-function faultsOf(columns: readonly Column[]): MatchedFault[] {
-  const byColumn = columns.map((column) => Map.groupBy(faultsIn(column), keyOf));
-  const inOrder = columns.flatMap(faultsIn).sort((a, b) => a.place - b.place);
-  return [...Map.groupBy(inOrder, keyOf)].map(([key, found]) => ({
-    found,
-    byColumn: byColumn.map((faults) => faults.get(key) ?? []),
-    samples: byColumn.map((faults) => faults.get(key)?.map(({ during }) => during) ?? []),
-  }));
-}
-
-const isAlike = ({ alongside, during, durationMs }: FaultFigures, other: FaultFigures): boolean =>
-  alongside.includes(other.title) &&
-  Math.abs((durationMs ?? 0) - (other.durationMs ?? 0)) < togetherMs &&
-  Math.abs(during.requests - other.during.requests) <= during.requests / 100 &&
-  Math.abs(during.failed - other.during.failed) <= during.requests / 100;
-
-/** The same requests began during both, apart from those between two signals to real processes. */
-function areSimultaneous(a: MatchedFault, b: MatchedFault): boolean {
-  return a.byColumn.every((seeds, column) => {
-    const others = b.byColumn[column]!;
-    return seeds.length === others.length && seeds.every((fault, seed) => isAlike(fault, others[seed]!));
-  });
-}
-
-/** Faults of single nodes that happen together would have the same section twice. */
-function joinSimultaneous(faults: readonly MatchedFault[]): MatchedFault[] {
-  const isOfNode = ({ found }: MatchedFault) => found[0]!.sides.length === 1 && found[0]!.turn === 1;
-  const firstOf = (fault: MatchedFault) =>
-    (isOfNode(fault) &&
-      faults.find((other) => isOfNode(other) && (other === fault || areSimultaneous(other, fault)))) ||
-    fault;
-  return Array.from(Map.groupBy(faults, firstOf).values(), ([first, ...others]) => ({
-    ...first!,
-    partners: others.map(({ found }) => found[0]!.title),
-  }));
-}
+type Kind = (typeof kinds)[number];
 
 // Seeds differ by milliseconds.
 const rounded = (ms: number): string => duration(ms < 1_000 ? Math.round(ms) : Math.round(ms / 100) * 100);
 
-/** "for 4.5 s", over all runs that have the fault. */
-function describeLength(found: readonly FaultFigures[]): string {
-  const lengths = found.flatMap(({ durationMs }) => durationMs ?? []);
+/** "for 4.5 s", over all runs that have the phase. */
+function describeLength(found: readonly MeasuredPhase[]): string {
+  const lengths = found.flatMap(({ from, to, endedBy }) => (endedBy === null ? [] : to! - from));
   if (lengths.length === 0) return "until the end";
   const range = describeRange(rounded(Math.min(...lengths)), rounded(Math.max(...lengths)));
   return `for ${range}${lengths.length < found.length ? ", or until the end" : ""}`;
 }
 
-const quoted = (each: string): string => `“${each}”`;
-
-function describeFault({ found, partners = [] }: MatchedFault): string {
-  const { title, turn } = found[0]!;
-  const overlapping = new Set(found.flatMap(({ alongside }) => alongside));
-  const others = [...overlapping].filter((each) => !partners.includes(each)).map(quoted);
-  const named = others.length > namedMax ? counted(others.length, "other fault") : others.join(", ");
-  const which = turn === 1 ? "" : `the ${ordinal(turn)} `;
-  return `During ${which}${[title, ...partners].map(quoted).join(" and ")} (${describeLength(found)})${others.length === 0 ? "" : `, which overlaps with ${named}`}`;
+function differSharply(all: readonly Pick<Figures, Kind>[], kind: Kind): boolean {
+  const medians = all.flatMap((each) => each[kind]?.medianMs ?? []);
+  const fastest = Math.min(...medians);
+  return medians.some((ms) => ms >= Math.max(fastest * slowerFactor, fastest + slowerMs));
 }
 
-function faultSection(fault: MatchedFault, whole: Samples): Section {
-  const { samples, found } = fault;
-  const { sides, zones } = found[0]!;
-  const unavailable = found.flatMap((each) => each.unavailable);
-  const isAside = ({ state, nodes, remark }: NodeGroup) =>
-    state === "running" && remark !== "while running" && sides.length === 1 && !sides[0]!.includes(nodes[0]!);
-  const groups = groupsOf(samples.flat(), sides, unavailable, zones).sort(
-    (a, b) => Number(isAside(a)) - Number(isAside(b)),
-  );
-  const nameOf = (group: NodeGroup) =>
-    groupLabel(group, isAside(group) && groups.length > 1 && zones === undefined ? "the others" : undefined);
-  const parts =
-    groups.length > 1 && samples.flat().some(({ failed }) => failed > 0)
-      ? groups.map((group) => shareRow(`failed at ${nameOf(group)}`, samples, (each) => countAt(each, group)))
-      : [];
-  const slowed = kinds.filter((kind) => {
-    const medians = (of: Samples) => of.flat().flatMap((each) => each[kind]?.medianMs ?? []);
-    const fastest = Math.min(...medians(samples), ...medians(whole));
-    return medians(samples).some((ms) => ms >= Math.max(fastest * slowerFactor, fastest + slowerMs));
-  });
+const zonesAmong = (parts: readonly PhasePart[]): PhasePart[] => parts.filter(({ kind }) => kind === "zone");
+
+/** The kinds of request whose median differs sharply: between phases or columns, and between the zones of a phase without faults. */
+interface Slowed {
+  readonly overall: readonly Kind[];
+  readonly byZone: readonly Kind[];
+}
+
+function phaseSection(matched: MatchedPhase, place: number, slowed: Slowed): Section {
+  const found = matched.flat();
+  const samples = matched.map((seeds) => seeds.map(({ figures }) => figures));
+  const some = (has: (figures: PhaseFigures) => boolean): boolean => samples.flat().some(has);
+  const parts = partsIn(found).filter(({ kind }) => kind !== "node");
+  const at = (part: PhasePart): Samples<PhasePart> =>
+    samples.map((seeds) =>
+      seeds.flatMap((each) => each.parts.filter((own) => keyOfPart(own) === keyOfPart(part))),
+    );
+  const medianRows = (kind: Kind): Row[] => {
+    const zones = slowed.byZone.includes(kind) ? zonesAmong(parts) : [];
+    if (zones.length === 0 && !slowed.overall.includes(kind)) return [];
+    const ofZones = zones.map((zone) => ({
+      ...medianRow(kind, at(zone)),
+      label: `ok ${kind}, median at ${zone.name}`,
+    }));
+    return [medianRow(kind, samples), ...ofZones];
+  };
+  const limited = samples.map((seeds) => seeds.flatMap(({ queue }) => queue ?? []));
+  const rows = [
+    shareRow("failed in total", samples, (each) => each),
+    some(({ failed }) => failed > 0) &&
+      parts.map((part) => shareRow(`failed at ${part.name}`, at(part), (each) => each)),
+    some(({ failedLater }) => failedLater > 0) &&
+      shareRow(failedLaterLabel, samples, ({ requests, failedLater }) => ({ requests, failed: failedLater })),
+    kinds.flatMap(medianRows),
+    attemptRows(samples),
+    limited.flat().length > 0 && countRow("longest queue", "plain", limited, (length) => length),
+    some(({ elections }) => elections > 0) &&
+      countRow("elections", "plain", samples, ({ elections }) => elections),
+    found.some((phase) => recoveryCell(phase).text !== "") && recoveryRow(matched),
+  ];
+  const names = [...new Set(found.map(({ name }) => name))].join(", or ");
   return {
-    title: describeFault(fault),
-    rows: [
-      shareRow("failed in total", samples, (each) => each),
-      ...parts,
-      ...slowed.map((kind) => medianRow(kind, samples)),
-      ...attemptRows(samples),
-      ...aftermathRows(fault),
-    ],
+    title: `Phase ${place + 1}: ${names} (${describeLength(found)})`,
+    rows: rows.flat().filter((row) => row !== false),
   };
 }
 
 const attemptRows = (samples: Samples): Row[] =>
   samples.flat().some(hasRetries) ? [attemptsRow(samples)] : [];
 
-/** None if all runs have recovered at once. */
-function aftermathRows({ found, byColumn }: MatchedFault): Row[] {
-  if (found.every(({ recovery }) => (recovery?.ms ?? 0) === 0)) return [];
-  const after = byColumn.map((seeds) => seeds.flatMap((each) => each.after ?? []));
-  const undisturbed = { isRecovered: true, ms: 0, isolated: 0 };
-  const recoveries = byColumn.map((seeds) =>
-    seeds.flatMap(
-      (each) => each.recovery ?? (each.after?.requests && each.after.failed === 0 ? undisturbed : []),
-    ),
-  );
-  return [shareRow("failed afterwards", after, (each) => each), recoveryRow(recoveries)];
-}
-
-const medianRow = (kind: (typeof kinds)[number], samples: Samples, fullMs?: number): Row =>
+const medianRow = (kind: Kind, samples: Samples<Pick<Figures, Kind>>, fullMs?: number): Row =>
   timeRow(`ok ${kind}, median`, samples, (each) => each[kind]?.medianMs, fullMs);
 
-/** Conflicts and losses have a row only if one was found, as in the table of a fault. All latencies have one scale. */
+/** Conflicts and losses have a row only if one was found, as in the table of phases. All latencies have one scale. */
 function wholeSection(columns: readonly Column[], samples: Samples): Section {
   const all = samples.flat();
   const slowestMs = Math.max(...all.flatMap((each) => kinds.map((kind) => each[kind]?.p99Ms ?? 0)));
@@ -233,38 +178,45 @@ interface Words {
   readonly notes: readonly string[];
 }
 
-const worst = ({ found }: MatchedFault) => Math.max(...found.map(({ during }) => during.failed));
-
 export function sideBySide(columns: readonly Column[], { headline, conditions, notes }: Words): SideBySide {
   const whole = columns.map(({ runs }) => runs.map((run) => run.whole));
-  const matched = faultsOf(columns);
-  const withRequests = matched.filter(({ found }) => found.some(({ during }) => during.requests > 0));
-  const faults = joinSimultaneous(withRequests);
-  const unlisted = faults.toSorted((a, b) => worst(b) - worst(a)).slice(faultsMax);
-  const listed = faults.filter((fault) => !unlisted.includes(fault));
-  const isPartial = listed.some(({ samples }) =>
-    samples.some((seeds, column) => seeds.length > 0 && seeds.length < whole[column]!.length),
+  const matched = matchPhases(columns.map(({ runs }) => runs));
+  const listed = worstOf(matched, phasesMax, (each) => Math.max(...each.flat().map(harmOf)));
+  const isPartial = listed.some((each) =>
+    each.some((seeds, column) => seeds.length > 0 && seeds.length < whole[column]!.length),
   );
-  const isLacking = listed.some(({ samples }) =>
-    samples.some((seeds, column) => seeds.length === 0 && whole[column]!.length > 0),
+  const isLacking = listed.some((each) =>
+    each.some((seeds, column) => seeds.length === 0 && whole[column]!.length > 0),
   );
+  const found = listed.flat(2);
+  const measured = found.map(({ figures }) => figures);
+  const slowed = {
+    overall: kinds.filter((kind) => differSharply(measured, kind)),
+    byZone: kinds.filter((kind) =>
+      found.some(
+        ({ faults, figures }) => faults.length === 0 && differSharply(zonesAmong(figures.parts), kind),
+      ),
+    ),
+  };
+  const sections = listed.map((each) => phaseSection(each, matched.indexOf(each), slowed));
+  // A run in which nothing was changed has one phase, which may only repeat the whole.
+  const isPlain = sections.length === 1 && sections[0]!.rows.length === 1 && found[0]!.faults.length === 0;
   const partlySeen = columns.flatMap(({ runs }) => runs.filter((run) => run.whole.witness !== "client"));
-  const unavailable = partlySeen.flatMap(({ intervals }) => intervals.flatMap((each) => each.unavailable));
+  const unavailable = partlySeen.flatMap(({ phases }) => phases.flatMap((each) => each.unavailable));
   const unseen = describeUnseen(whole.flat(), [...new Set(unavailable)]);
   return {
-    headline: unseen === null ? headline : `${headline}. ${unseen}`,
+    headline: unseen === null ? headline : `${headline}. ${capitalised(unseen)}.`,
     conditions: conditions.join(" · "),
     columns: columns.map(({ title, about = [] }) => ({ title, about: about.join(" · ") })),
-    sections: [...listed.map((fault) => faultSection(fault, whole)), wholeSection(columns, whole)],
+    sections: [...(isPlain ? [] : sections), wholeSection(columns, whole)],
     notes: [
       ...notes,
-      ...(isLacking ? [`“${noFigure}” means that the fault did not occur in that run.`] : []),
-      ...(isPartial ? ["The seeds had different faults. A range covers the seeds that had the fault."] : []),
-      ...(withRequests.length < matched.length
-        ? ["Faults during which no request began are not listed."]
+      ...(isLacking
+        ? [`“${noFigure}” means that the phase did not occur in that run, or had no request.`]
         : []),
-      ...(unlisted.length > 0
-        ? [`Of ${faults.length} faults, the ${faultsMax} with the most failed requests are listed.`]
+      ...(isPartial ? ["The seeds had different phases. A range covers the seeds that had the phase."] : []),
+      ...(listed.length < matched.length
+        ? [`Of ${matched.length} phases, the first and the ${phasesMax - 1} worst are listed.`]
         : []),
       ...(whole.flat().some(({ failed }) => failed > 0)
         ? ["“Failed” includes requests whose outcome is unknown."]

@@ -8,16 +8,19 @@ import { type Both, sides } from "../../trace/compare/comparison.ts";
 import {
   conditionsIn,
   describeConditions,
-  hasSlowMotion,
   slowMotionCaveat,
   withoutHeadline,
 } from "../../trace/conditions.ts";
 import type { EventLog } from "../../trace/event-log.ts";
+import { ranInSlowMotion } from "../../trace/impact/phase-table.ts";
 import { runFigures } from "../../trace/outline/run-figures.ts";
 import { type Column, type SideBySide, sideBySide } from "./table.ts";
 
 const modelNote =
   "Simulated latencies are a model: nodes take no CPU time. Measure latencies on real processes.";
+
+const seedsNote =
+  "All seeds send the same requests at the same times, and vary only the timing of messages, disks and timers. Other arrival times can give figures outside a range, above all for a recovery.";
 
 /** Null unless all runs have the same number of requests. */
 function requestsOfEach(columns: readonly Column[]): string | null {
@@ -54,13 +57,16 @@ export function experimentTable(experiment: Experiment): SideBySide {
   const { name, requests, conditions, leftOut } = experiment;
   const columns = experimentColumns(experiment);
   const isMixed = columns.length > experiment.columns.length;
-  // A count would lack the faults that are over at once.
-  const hasFaults = columns.some(({ runs }) => runs.some(({ intervals }) => intervals.length > 0));
+  const hasFaults = columns.some(({ runs }) =>
+    runs.some(({ phases }) =>
+      phases.some(({ begunBy, faults }) => begunBy.includes("fault") || faults.length > 0),
+    ),
+  );
   const played = counted(requests, "request") + (hasFaults ? " and the same faults" : "");
   return sideBySide(columns, {
     headline: `The same ${played}, under ${counted(experiment.columns.length, "setting")}`,
     conditions: [name, ...conditions, ...(isMixed ? [] : ["all simulated"]), describeSeeds(experiment)],
-    notes: [modelNote, ...leftOut],
+    notes: [modelNote, ...(experiment.seeds > 1 ? [seedsNote] : []), ...leftOut],
   });
 }
 
@@ -95,7 +101,7 @@ export function twoRunsTable(runs: Both<FinishedRun>): SideBySide | null {
     conditions: common,
     notes: [
       ...(logs.some(isSimulated) ? [modelNote] : []),
-      ...(conditions.some(hasSlowMotion) ? [slowMotionCaveat] : []),
+      ...(columns.some((column) => ranInSlowMotion(column.runs[0]!.phases)) ? [slowMotionCaveat] : []),
     ],
   });
 }

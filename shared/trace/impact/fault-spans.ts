@@ -1,16 +1,15 @@
-/** The phases of a fault: the spans before, during and after it, which its table compares. */
-import type { TimeMs } from "../../ids.ts";
+/**
+ * The times before and after a single fault, which the fields `faults` and `intervals` of an experiment's JSON measure.
+ * They ignore changes of settings, and mix overlapping faults. Everything that people read uses ./phases.ts.
+ */
 import type { TimeSpan } from "../search/subject.ts";
-import type { Figures } from "./figures.ts";
-import type { Recovery } from "./recovery.ts";
+import { togetherMs } from "./phases.ts";
 
 /** "Before" and "after" are at most so long. */
 const asideMsMax = 60_000;
-/** Faults that begin or end within this time of each other do so together, like the kills of several nodes. */
-export const togetherMs = 500;
 
 /** Of such a fault, like the kill of a restart, the clients see mostly what follows. */
-export const isOverAtOnce = ({ from, to }: TimeSpan): boolean => to - from < togetherMs;
+const isOverAtOnce = ({ from, to }: TimeSpan): boolean => to - from < togetherMs;
 
 /** `to` is Infinity while the fault lasts. */
 export interface FaultPeriod extends TimeSpan {
@@ -21,7 +20,7 @@ export interface FaultPeriod extends TimeSpan {
   readonly zones?: Readonly<Record<string, string>>;
 }
 
-export interface Phases {
+export interface FaultSpans {
   readonly before: TimeSpan;
   readonly during: TimeSpan;
   readonly after: TimeSpan | null;
@@ -29,31 +28,8 @@ export interface Phases {
   readonly alongside: readonly string[];
 }
 
-/** It is plain JSON. */
-export interface FaultImpact extends Pick<FaultPeriod, "sides" | "zones">, Pick<Phases, "alongside"> {
-  readonly before: Figures;
-  readonly during: Figures;
-  /** Both are null while the fault lasts. */
-  readonly after: Figures | null;
-  readonly endedAt: TimeMs | null;
-  /** The lengths of "before" and "after", where an overlapping fault has cut them very short. */
-  readonly shortMs?: { readonly before?: number; readonly after?: number };
-  /** The nodes that did not run throughout the time of its headline. */
-  readonly unavailable: readonly string[];
-  /** Absent while it or an overlapping fault lasts, and where the requests do not tell. */
-  readonly recovery?: Recovery;
-  /** The recording of a joined cluster lacks events of this time. */
-  readonly hasGap?: boolean;
-  /** It was over at once, like a wiped disk or the kill of a restart. */
-  readonly isBrief?: boolean;
-  /** Each read was judged, so the table says so when none was stale. */
-  readonly findsStaleReads?: boolean;
-  /** The time that all three cover. It has no end while the fault lasts. */
-  readonly span: { readonly from: TimeMs; readonly to: TimeMs | null };
-}
-
 /** The first to begin and the last to end of faults that overlap, directly or through others. */
-export interface Outage {
+interface Outage {
   readonly first: FaultPeriod;
   readonly last: FaultPeriod;
 }
@@ -76,18 +52,8 @@ function areOverlapping(a: TimeSpan, b: TimeSpan): boolean {
   return b.from < a.to + reachMs && a.from - reachMs < b.to;
 }
 
-const shortMsMax = 5_000;
-
-/** Null unless an overlapping fault leaves so little time before or after that the figures may mislead. */
-export function shortPhasesOf({ before, after, alongside }: Phases): FaultImpact["shortMs"] | null {
-  const lengths = Object.entries({ before, after }).flatMap(([name, span]) =>
-    span !== null && span.to - span.from < shortMsMax ? [[name, span.to - span.from] as const] : [],
-  );
-  return alongside.length === 0 || lengths.length === 0 ? null : Object.fromEntries(lengths);
-}
-
 /** "Before" and "after" reach to where another fault begins or ends, so that neither mixes two conditions. */
-export function phasesOf(fault: FaultPeriod, all: readonly FaultPeriod[]): Phases {
+export function spansOf(fault: FaultPeriod, all: readonly FaultPeriod[]): FaultSpans {
   const { from, to } = fault;
   const alongside = new Set<string>();
   let [first, last] = [from - asideMsMax, to + asideMsMax];

@@ -2,7 +2,7 @@
  * The table of phases in words, for the window, reports and exported pages. It says "in this phase" and never "because":
  * the figures tell only what happened at the same time.
  */
-import { withCommas } from "../../text/phrases.ts";
+import { capitalised, withCommas } from "../../text/phrases.ts";
 import { elapsed } from "../../text/time.ts";
 import { slowMotionCaveat } from "../conditions.ts";
 import { naturalOrder } from "../event-log.ts";
@@ -55,7 +55,7 @@ const blank = plain("");
 
 export const failedLaterLabel = "failed only after the next change";
 
-export function describeWhen({ startMs, from, to }: Phase): string {
+function describeWhen({ startMs, from, to }: Phase): string {
   const ms = Math.round(startMs / 100) * 100;
   const start = `from ${elapsed(ms, ms % 1_000 === 0 || ms >= 10_000 ? 1_000 : 100)}`;
   return to === null ? start : `${start}, for ${describeRecoveryMs(to - from)}`;
@@ -71,15 +71,15 @@ export function recoveryCell(phase: Phase): PhaseCell {
   return { text: `not recovered${endedBy === null ? "" : ` ${describeEnd(endedBy)}`}`, isBad: true };
 }
 
-const keyOf = ({ kind, name, nodes }: PhasePart): string =>
+export const keyOfPart = ({ kind, name, nodes }: PhasePart): string =>
   `${kind} ${name} ${kind === "side" ? nodes.join() : ""}`;
 
 const partOrder: readonly PhasePart["kind"][] = ["zone", "side", "node"];
 
 /** The sides keep the order of their phases. A single zone or node would repeat its row. */
-function partsIn(phases: readonly Phase[]): PhasePart[] {
+export function partsIn(phases: readonly Phase[]): PhasePart[] {
   const all = phases.flatMap(({ figures }) => figures?.parts ?? []);
-  const distinct = [...new Map(all.map((part) => [keyOf(part), part])).values()];
+  const distinct = [...new Map(all.map((part) => [keyOfPart(part), part])).values()];
   return partOrder.flatMap((kind) => {
     const own = distinct.filter((part) => part.kind === kind);
     if (kind === "side") return own;
@@ -108,7 +108,7 @@ function rowsOf(phases: readonly Phase[]): PhaseRow[] {
       kind: part.kind,
       label: `at ${part.name}`,
       cells: phases.map((phase) => {
-        const own = phase.figures?.parts.find((each) => keyOf(each) === keyOf(part));
+        const own = phase.figures?.parts.find((each) => keyOfPart(each) === keyOfPart(part));
         return own === undefined ? plain(part.kind === "side" ? "" : noFigure) : read(own, phase);
       }),
     })),
@@ -158,7 +158,7 @@ function notesOf(phases: readonly Phase[]): string[] {
       "A phase without measurements has more requests than the index of a long recording keeps.",
     phases.some(({ hasGap }) => hasGap) && "The recording has a gap, so requests may be missing.",
     ...new Set(measured.flatMap(({ witness }) => caveats[witness])),
-    unseen,
+    unseen && `${capitalised(unseen)}.`,
   ].filter((each) => typeof each === "string");
 }
 

@@ -9,20 +9,12 @@
 import type { TimeMs } from "../../ids.ts";
 import type { TimeSpan } from "../search/subject.ts";
 import type { PhaseFigures, PhaseTally, Side } from "./phase-figures.ts";
-import { type Recovery, recoveryAfter } from "./recovery.ts";
+import { describeRecoveryMs, type Recovery, recoveryAfter } from "./recovery.ts";
 
 /** Changes within this time of a first one count with it, like the kills of several nodes. */
 export const togetherMs = 500;
 
-export const settingKinds = [
-  "load",
-  "client",
-  "capacity",
-  "speed",
-  "zone-latency",
-  "membership",
-  "leader",
-] as const;
+const settingKinds = ["load", "client", "capacity", "speed", "zone-latency", "membership", "leader"] as const;
 export type SettingKind = (typeof settingKinds)[number];
 
 /** What somebody can change apart from faults, each in a few words: "load 30/s", "no capacity limit". */
@@ -119,7 +111,9 @@ export interface Tallied {
 /** A phase without the figures that only its table needs. The rows of the outline are worded from it. */
 export interface JudgedPhase extends Tallied {
   readonly phase: Omit<Phase, "figures">;
+  /** Of the phase before it: requests were still failing at its end, and a fault was in force. */
   readonly wasFailing: boolean;
+  readonly followsFault: boolean;
 }
 
 /** Fewer successes do not show that a failing cluster works again. */
@@ -151,11 +145,11 @@ function nameOf(start: PhaseStart, settings: readonly string[], addsFault: boole
       : labels;
   const name = [...faults, ...settings].join("; ") || "normal";
   const brief = addsFault ? undefined : start.changes.find(({ kind }) => kind === "fault")?.title;
-  return brief === undefined ? name : `${name}, after “${brief}”`;
+  return brief === undefined ? name : `${name} (after: ${brief})`;
 }
 
 /** The change that ends it only takes something away, so it has not made a request fail. */
-export const endsWithRelief = ({ endedBy }: Pick<Phase, "endedBy">): boolean =>
+const endsWithRelief = ({ endedBy }: Pick<Phase, "endedBy">): boolean =>
   endedBy === "fault-end" || endedBy === "load-stop";
 
 /** Whether requests failed through what was in force in it, and not just because the next change met them. */
@@ -205,8 +199,28 @@ export function judgePhases(
       ...(start.isSlow && { isSlow: true }),
       ...(hasGap && { hasGap }),
     };
-    return { ...each, phase, wasFailing };
+    return { ...each, phase, wasFailing, followsFault: before.length > 0 };
   });
+}
+
+/**
+ * "recovery took 400 ms". `since` is the change that began the phase. `isLast`: no requests have followed it, as when a
+ * run ends by removing its limit. Null if the requests do not tell.
+ */
+export function describeRecovery(
+  { recovery, from, to, endedBy }: Omit<Phase, "figures">,
+  since: string,
+  isLast: boolean,
+): string | null {
+  if (recovery === undefined) return null;
+  const { isRecovered, ms, overload = 0 } = recovery;
+  if (isRecovered) return ms === 0 ? "recovery was immediate" : `recovery took ${describeRecoveryMs(ms)}`;
+  const isEnded = endedBy !== null && !(isLast && endedBy === "capacity-off");
+  const time = isEnded
+    ? `${describeEnd(endedBy)}, ${describeRecoveryMs(to! - from)}`
+    : describeRecoveryMs(ms);
+  const load = overload > 1.05 ? `, with attempts at ${overload.toFixed(1)} times its capacity` : "";
+  return `the cluster had not recovered ${time} after ${since}${load}`;
 }
 
 const isEventful = ({ figures }: Phase): boolean =>

@@ -147,23 +147,3 @@ export const describeRecoveryMs = (ms: number): string =>
   duration(
     ms < 1_000 ? Math.ceil(ms) : ms < 10_000 ? Math.round(ms / 100) * 100 : Math.round(ms / 1_000) * 1_000,
   );
-
-/** `hasOverlap`: the time counts from the end of another fault, or of this one if that is later. */
-export function describeRecovery(
-  { isRecovered, ms, isolated, overload = 0 }: Recovery,
-  hasOverlap: boolean,
-): string {
-  const end = hasOverlap ? "the last overlapping fault ended" : "the fault ended";
-  const time = describeRecoveryMs(ms);
-  const load = overload > 1.05 ? ` Attempts were at ${overload.toFixed(1)} times its capacity.` : "";
-  if (!isRecovered) return `The cluster had not recovered ${time} after ${end}.${load}`;
-  const failed = isolated === 0 ? "no request failed" : "only isolated requests failed";
-  if (ms === 0) return `Recovery was immediate: ${failed} after ${end}.`;
-  return `Recovery took ${time}${hasOverlap ? ` after ${end}` : ""}. From then on, ${failed}.`;
-}
-
-/** For a cluster that has not recovered. Null without retries. */
-export const describeRetryShare = ({ retryShare }: Recovery): string | null =>
-  retryShare === undefined
-    ? null
-    : `After the fault, ${Math.round(100 * retryShare)} % of the attempts were retries.`;

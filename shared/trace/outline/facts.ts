@@ -2,11 +2,11 @@
  * The outcome of each request, and the anomalies, by the second in which they began. A fact may be corrected later, as
  * when a node has answered and its client has given up all the same.
  *
- * With a limit, the oldest are forgotten. The figures of a span are then either whole or absent, and the sums
+ * With a limit, the oldest are forgotten. The facts of a span are then either whole or absent, and the sums
  * for the chart stay.
  */
 import type { TimeMs } from "../../ids.ts";
-import { type ClientOutcome, type Fact, type Figures, figuresOf, isOutcome } from "../impact/figures.ts";
+import { type ClientOutcome, type Fact, isOutcome } from "../impact/figures.ts";
 import { type SessionChart, sumRequests } from "../impact/sums.ts";
 import type { TimeSpan } from "../search/subject.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
@@ -26,23 +26,17 @@ type Summed = Pick<SessionChart, "sums" | "witnesses">;
 
 const secondOf = (at: TimeMs): number => Math.floor(at / 1_000);
 
-const nameOf = ({ from, to }: TimeSpan): string => `${from} ${to}`;
-
 /** The id of the fact that the request with this id was a stale read. */
 export const staleId = (request: string): string => `stale-${request}`;
 
 export class Facts {
-  /** The spans whose figures are kept when their facts are forgotten. */
-  spansToKeep: () => readonly TimeSpan[] = () => [];
   /** Is called while the facts are still there. `isDue`: a span is about to lose some, and will get no more. */
   beforeForgetting: (isDue: (span: TimeSpan) => boolean) => void = () => undefined;
   readonly #factsMax: number;
-  readonly #kept: Table<string, Figures>;
   readonly #facts: Table<string, Fact>;
   readonly #seconds: Table<number, Changes>;
   readonly #keptFrom: Cell<TimeMs>;
   readonly #lastSecond: Cell<number>;
-  readonly #computed = new WeakMap<TimeSpan, { seconds: readonly Changes[]; figures: Figures }>();
   readonly #listed = new WeakMap<TimeSpan, { seconds: readonly Changes[]; facts: readonly Fact[] }>();
   readonly #ofSecond = new WeakMap<Changes, readonly Fact[]>();
   readonly #origin: TimeMs;
@@ -51,7 +45,6 @@ export class Facts {
   /** `origin` is the time at which the session began. */
   constructor(journal: Journal, factsMax: number, origin: TimeMs) {
     this.#factsMax = factsMax;
-    this.#kept = journal.table();
     this.#origin = origin;
     this.#forgotten = journal.cell<Summed | null>(null);
     this.#facts = journal.table();
@@ -81,22 +74,6 @@ export class Facts {
   remove(id: string): void {
     const known = this.#facts.delete(id);
     if (known !== undefined) this.#note(id, known);
-  }
-
-  /** Null if a part of the span is forgotten. For the same object `span`, it is computed again only after a change. */
-  figures(span: TimeSpan): Figures | null {
-    if (span.from < this.#keptFrom.value) return this.#kept.get(nameOf(span)) ?? null;
-    const [seconds, known] = [this.#secondsIn(span), this.#computed.get(span)];
-    if (known !== undefined && areSame(known.seconds, seconds)) return known.figures;
-    const ids = new Set<string>();
-    for (const latest of seconds)
-      for (let each: Changes | undefined = latest; each !== undefined; each = each.earlier) ids.add(each.id);
-    const figures = figuresOf(
-      [...ids].flatMap((id) => this.#facts.get(id) ?? []),
-      span,
-    );
-    this.#computed.set(span, { seconds, figures });
-    return figures;
   }
 
   /** In the order of time. Null if a part of the span is forgotten. For the same object `span`, the same array until a change. */
@@ -166,13 +143,6 @@ export class Facts {
     this.beforeForgetting(
       ({ from, to }) => secondOf(from) <= last && secondOf(to + settledMs) < this.#lastSecond.value,
     );
-    const spans = new Map(this.spansToKeep().map((span) => [nameOf(span), span]));
-    this.#kept.deleteIf((_, name) => !spans.has(name));
-    for (const [name, span] of spans) {
-      const isDue = secondOf(span.from) <= last && secondOf(span.to + settledMs) < this.#lastSecond.value;
-      const figures = isDue ? this.figures(span) : null;
-      if (figures !== null) this.#kept.set(name, figures);
-    }
     this.#keptFrom.value = Math.max(this.#keptFrom.value, 1_000 * (last + 1));
     const oldest = this.all.filter(({ at }) => secondOf(at) <= last).filter(isOutcome);
     this.#forgotten.value = this.#withForgotten(oldest, 1_000 * last);

@@ -20,7 +20,7 @@ import type { Cell, Journal, Table } from "./journal.ts";
 import type { Loads } from "./loads.ts";
 import { reaching, rowOf, type Rows } from "./rows.ts";
 import type { OutlineRow } from "./types.ts";
-import type { Impacts } from "./impacts.ts";
+import type { FaultPeriods } from "./fault-periods.ts";
 import { exitOf, isExit, isProcessStart } from "../faults/processes.ts";
 import type { FaultStream } from "./fault-stream.ts";
 import { faultEndOf } from "../faults/bands.ts";
@@ -72,7 +72,7 @@ interface Followed {
 export class Faults {
   readonly #rows: Rows;
   readonly #loads: Loads;
-  readonly #impacts: Impacts;
+  readonly #periods: FaultPeriods;
   readonly #changes: Changes;
   readonly #stream: FaultStream;
   /** By row, while its fault is active. */
@@ -105,13 +105,13 @@ export class Faults {
     journal: Journal,
     rows: Rows,
     loads: Loads,
-    impacts: Impacts,
+    periods: FaultPeriods,
     changes: Changes,
     stream: FaultStream,
     first: RecordedEvent,
   ) {
     this.#stream = stream;
-    this.#impacts = impacts;
+    this.#periods = periods;
     this.#changes = changes;
     this.#first = first.at;
     this.#actMs = actMs[fieldOf(first, "simulated") ? "simulated" : "real"];
@@ -162,8 +162,7 @@ export class Faults {
       return;
     }
     this.#loads.takeAct(event);
-    this.#impacts.noteGap(event);
-    this.#impacts.noteZone(event);
+    this.#periods.noteZone(event);
     const node = fieldOf(event, "node") ?? "";
     for (const founder of detailOf(event, "cluster").nodes ?? []) this.#founders.set(founder, true);
     if (isLab(event, "step")) this.#isScenario.value = true;
@@ -226,7 +225,7 @@ export class Faults {
     if (isLab(listed.events[0]!, "heal")) this.#nameHeal(id);
     this.#changes.takeAct(event, act, id, this.#rows.titleOf(id) ?? act.title);
     if (act.kind === "fault" && (act.begins ?? act.ends) === undefined && listed.events.length === 1) {
-      this.#impacts.begin(id, event, act.title, event.at);
+      this.#periods.begin(id, event, act.title, event.at);
     }
     if (act.begins === undefined) return id;
     // A downtime is followed from its restart on: it may begin after its act, or have begun with an earlier one.
@@ -237,7 +236,7 @@ export class Faults {
     this.#lasting.set(id, [...(this.#lasting.get(id) ?? []), act.begins]);
     // Links that are set before any node runs are the network of a scenario.
     if (this.#lives.all.size > 0 || !isLab(event, "link"))
-      this.#impacts.begin(id, listed.events[0]!, this.#rows.titleOf(id) ?? act.title);
+      this.#periods.begin(id, listed.events[0]!, this.#rows.titleOf(id) ?? act.title);
     return id;
   }
 
@@ -415,7 +414,7 @@ export class Faults {
 
   #close(id: string, to: TimeMs, hidesDuration: boolean): void {
     const { from, isUntimed } = this.#active.delete(id)!;
-    this.#impacts.end(id, { from, to });
+    this.#periods.end(id, { from, to });
     if (!isUntimed && !hidesDuration && to - from > briefMs)
       this.#rows.change(id, (row) => ({ ...row, outcome: `for ${duration(to - from)}` }));
   }
@@ -429,7 +428,7 @@ export class Faults {
       if (left.length > 0) this.#lasting.set(id, left);
       else {
         this.#lasting.delete(id);
-        this.#impacts.endCommanded(id, at);
+        this.#periods.endCommanded(id, at);
         rows.push(id);
       }
     }

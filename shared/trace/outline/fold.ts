@@ -32,7 +32,9 @@ import { rowOf, Rows } from "./rows.ts";
 import { HandMode } from "./hand-mode.ts";
 import { HandRows, isOfConsensus } from "./hand-rows.ts";
 import { Facts } from "./facts.ts";
-import { Impacts } from "./impacts.ts";
+import { FaultPeriods } from "./fault-periods.ts";
+import { withImpacts } from "./impacts.ts";
+import type { TimeSpan } from "../search/subject.ts";
 import { FaultStream } from "./fault-stream.ts";
 import { changesModel } from "../faults/intervals.ts";
 
@@ -72,7 +74,7 @@ export class OutlineFold {
   readonly facts: Facts;
   readonly #span: { readonly from: TimeMs; to: TimeMs };
   readonly #conditionEvents: RecordedEvent[] = [];
-  readonly #impacts: Impacts;
+  readonly #periods: FaultPeriods;
   readonly #phases: Phases;
   readonly #second = this.#journal.cell(Number.NEGATIVE_INFINITY);
   readonly #parts: Parts;
@@ -105,8 +107,8 @@ export class OutlineFold {
     const throughput = (this.#throughput = new Throughput(journal, stream, this.facts, first.at));
     const changes = new Changes(journal, stream, first);
     this.#phases = new Phases(journal, changes, this.facts, throughput, kind.findsStaleReads === true);
-    this.#impacts = new Impacts(journal, rows, this.facts, stream, throughput, kind.findsStaleReads === true);
-    const faults = new Faults(journal, rows, loads, this.#impacts, changes, stream, first);
+    this.#periods = new FaultPeriods(journal, rows);
+    const faults = new Faults(journal, rows, loads, this.#periods, changes, stream, first);
     this.#parts = {
       cluster,
       journal,
@@ -136,8 +138,16 @@ export class OutlineFold {
     this.#revisions = revisions;
   }
 
-  get impacts(): Pick<Impacts, "periods" | "commanded" | "unavailableDuring" | "aftermathOf"> {
-    return this.#impacts;
+  get faults(): Pick<FaultPeriods, "periods" | "commanded"> {
+    return this.#periods;
+  }
+
+  unavailableDuring(span: TimeSpan): string[] {
+    return this.#parts.stream.model.lifetimes.unavailableDuring(span);
+  }
+
+  capacityDuring(span: TimeSpan): number | null {
+    return this.#throughput.capacityDuring(span);
   }
 
   /** Takes each event once, in any order. */
@@ -174,7 +184,7 @@ export class OutlineFold {
     const listed = rows.read();
     this.#revisions.take({
       ...listed,
-      rows: this.#impacts.addTo(listed.rows),
+      rows: withImpacts(listed.rows, this.#phases.judged, this.#periods),
       counts,
       ...(buckets.length > 0 && { buckets }),
     });
@@ -196,7 +206,7 @@ export class OutlineFold {
       ...summed,
       ...(throughput && { throughput }),
       span: { ...this.#span },
-      faults: this.#impacts.charted,
+      faults: this.#periods.charted,
       phases: this.#phases.all,
       conditions: conditionsOf(this.#conditionEvents.sort(timeOrder)),
     };

@@ -6,7 +6,7 @@ import { areSame } from "./rows.ts";
 import { emptyOutline, type Outline, type OutlineRow } from "./types.ts";
 
 /** Raise it when a stored outline must be made again. */
-export const outlineVersion = 14;
+export const outlineVersion = 15;
 
 type SentRow = string | (Omit<OutlineRow, "rows"> & { readonly rows?: readonly SentRow[] });
 

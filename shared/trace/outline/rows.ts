@@ -62,7 +62,7 @@ export const areSame = <Item>(a: readonly Item[], b: readonly Item[]): boolean =
 /** A loss has the time of the fault that caused it, and a conflict may have that of its write. */
 const isEffect = ({ kind }: OutlineRow): boolean => kind === "loss" || kind === "conflict";
 
-const rowOrder = (a: OutlineRow, b: OutlineRow): number =>
+export const rowOrder = (a: OutlineRow, b: OutlineRow): number =>
   a.at - b.at ||
   Number(isEffect(a)) - Number(isEffect(b)) ||
   a.events[0]! - b.events[0]! ||

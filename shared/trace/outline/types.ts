@@ -2,7 +2,7 @@
 import type { TimeMs } from "../../ids.ts";
 import type { Subject, TimeSpan } from "../search/subject.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import type { FaultImpact } from "../impact/fault-spans.ts";
+import type { RowImpact } from "../impact/row-impact.ts";
 
 export type RowKind =
   | "request"
@@ -65,10 +65,8 @@ export interface OutlineRow {
   readonly leftOut?: number;
   /** Of a load, a demonstration or a task: how many of its requests have failed, listed or not. */
   readonly failed?: number;
-  /** Of a fault that has met requests: what the clients saw before, during and after it. */
-  readonly impact?: FaultImpact;
-  /** In place of `impact`, when too many requests have followed to keep them all. */
-  readonly isImpactForgotten?: true;
+  /** Of a fault that has met requests, or of another change that has cost some. */
+  readonly impact?: RowImpact;
 }
 
 interface OutlineCounts {

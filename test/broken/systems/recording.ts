@@ -62,7 +62,7 @@ export function judgeRecording(wanted: Case): Outcome {
   const verdict = judge(scenario, record, { states: 1_000_000, isTimeUp: () => false });
   const run = realRun(scenario.name, "", { seed: 1, version: "test", verdict, record, ms: 0 });
   const report = reportOfRun(run, { again: { command: "lightcone maelstrom test" } });
-  const files = { folder: "run", reportFile: "run/report.html", page: null, output: null };
+  const files = { folder: "run", reportFile: "run/report.html", page: null, output: null, phases: () => [] };
   const lines = terminalLines({ ...run, ...files, report, events: record.events.length }, {}, Infinity);
   const [output, explanation] = [`${lines.join("\n")}\n`, failureOf(report)?.explanation];
   return { status: exitCodes[verdict.verdict], output, explanation, refuted: refutedIn(verdict) };

@@ -82,8 +82,9 @@ it.each(["store", "program", "etcd"] as const)("equals the clients' own record: 
       expect(fact.endedAt - fact.at).toBeGreaterThan(leastMs - 0.01);
     }
     const { rows, counts } = outlineOf(eventLog);
+    const paused: unknown = expect.stringMatching(/^(No|1 of \d+) requests? failed in the phase/);
     const pauses = rows.filter(({ title }) => title === `${victim} paused`);
-    expect(pauses.map(({ impact }) => impact?.during.requests)).toEqual([1, 1]);
+    expect(pauses.map(({ impact }) => impact?.sentence)).toEqual([paused, paused]);
     const ofLoad = { requests: load.ok + load.failed, failed: load.failed };
     expect(figuresOf(facts, { from: loadFrom, to: Infinity })).toMatchObject(ofLoad);
     expect(rows.filter(({ kind }) => kind === "load").at(-1)?.failed).toBe(load.failed);

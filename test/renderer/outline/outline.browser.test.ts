@@ -185,19 +185,16 @@ it("a compare-and-set with another value fails, and its row says so", async () =
   await row(/write grade = C if .*B.*compare failed/).waitFor();
 });
 
-it("the row of a fault compares the requests before, during and after it", async () => {
-  await startLoad();
+it("the row of a fault says what it cost the clients", async () => {
+  await real.running.call("load.set", { running: true, opsPerSecond: 20, to: "all" });
   await untilLoadGoesOn();
   await real.running.call("node.kill", { node: "node-2" });
-  await untilLoadGoesOn();
-  await real.running.call("load.set", { running: true, opsPerSecond: 20, to: "all" });
-  await row(/node-2 killed.*\d( % of)? requests? failed/).waitFor();
+  await row(/node-2 killed.*[1-9]\d* % failed/).waitFor();
   await real.running.call("node.restart", { node: "node-2" });
   await row("node-2 killed").click();
-  const table = row("node-2 killed").locator("table");
-  await expect
-    .poll(() => table.innerText())
-    .toMatch(/failed during (or after )?this fault\.\s+before\s+during\s+after\s+requests\s+[1-9]/);
+  await row("node-2 killed")
+    .getByText(/^\d+ of \d+ requests failed in the phase “node-2 down/)
+    .waitFor();
   await row("node-2 killed")
     .getByText(/^Conditions: .*load of/)
     .waitFor();

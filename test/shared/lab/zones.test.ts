@@ -12,8 +12,7 @@ import { sideBySide } from "../../../shared/report/side-by-side/table.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { conditionsOf, describeConditions } from "../../../shared/trace/conditions.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
-import { tableOfRow } from "../../../shared/trace/impact/table.ts";
-import { outlineOf } from "../../../shared/trace/outline/outline.ts";
+import { chartOf, outlineOf } from "../../../shared/trace/outline/outline.ts";
 import { runFigures } from "../../../shared/trace/outline/run-figures.ts";
 import type { OutlineRow } from "../../../shared/trace/outline/types.ts";
 import { zonesOf } from "../../../shared/trace/zones.ts";
@@ -80,9 +79,11 @@ describe("a zone's fault", () => {
     await lab.pass(1_000);
     expect(titlesOf(lab)).toEqual(["Zone eu-c killed", "Zone eu-c restarted"]);
     const [killed, restarted] = faultRows(lab);
-    expect(killed!.impact!.endedAt).toBe(lastOf(lab, "node-started").at);
-    expect(tableOfRow(killed!)!.rows.flatMap(({ label, isPart }) => (isPart ? label : []))).toEqual(
-      expect.arrayContaining(["at zone eu-c (down)", "at zone eu-a (running)", "at zone eu-b (running)"]),
+    const { name, figures } = runFigures(lab.recorded()).phases[1]!;
+    expect(name).toBe("eu-c down");
+    expect(chartOf(EventLog.of(lab.recorded()))!.faults[0]!.to).toBe(lastOf(lab, "node-started").at);
+    expect(figures!.parts.flatMap((part) => (part.kind === "zone" ? part.name : []))).toEqual(
+      ["eu-a", "eu-b", "eu-c"].map((each) => `zone ${each}`),
     );
     const whys = [killed!, restarted!].map((row) => whyOf(lab, row));
     expect(whys.map(({ question }) => question)).toEqual([
@@ -100,10 +101,12 @@ describe("a zone's fault", () => {
     const columns = runs.map((run) => ({ title: "", runs: [run] }));
     const { sections } = sideBySide(columns, { headline: "", conditions: [], notes: [] });
     expect(sections.map(({ title }) => title)).toEqual([
-      expect.stringMatching(/^During “Zone eu-c killed”/),
+      expect.stringMatching(/^Phase 1: normal/),
+      expect.stringMatching(/^Phase 2: eu-c down/),
+      expect.stringMatching(/^Phase 3: normal/),
       "Whole run",
     ]);
-    expect(sections[0]!.rows.map(({ label }) => label).join()).toContain("failed at zone eu-a (running)");
+    expect(sections[1]!.rows.map(({ label }) => label).join()).toContain("failed at zone eu-a");
   });
 
   it("lasts while one node is down, and its undo leaves the others alone", async () => {

@@ -28,7 +28,7 @@ function printed(scenario: Scenario, record: RunRecord, columns = 100) {
     { record, history: [], ...explainRun(record, verdict) },
     { again: { command: "lightcone run a.yaml" } },
   );
-  const files = { folder: "a", reportFile: "a/report.html", page: null, output: null };
+  const files = { folder: "a", reportFile: "a/report.html", page: null, output: null, phases: () => [] };
   const lines = terminalLines({ ...files, report, world: "real", ms: 0, events: 0 }, {}, columns);
   const explanation = report.findings[0]?.explanation;
   const why = explanation === undefined ? [] : explanationLines(explanation, columns);

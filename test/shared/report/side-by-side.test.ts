@@ -5,31 +5,39 @@ import type { SideBySide } from "../../../shared/report/side-by-side/table.ts";
 import { experimentTable, twoRunsTable } from "../../../shared/report/side-by-side/tables.ts";
 import { pairs } from "../../../shared/trace/compare/pairs.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
-import { type Fact, type Figures, figuresOf } from "../../../shared/trace/impact/figures.ts";
+import type { Fact } from "../../../shared/trace/impact/figures.ts";
+import { type PhaseFigures, phaseFiguresOf, tallyOf } from "../../../shared/trace/impact/phase-figures.ts";
 import type { RunFigures } from "../../../shared/trace/outline/run-figures.ts";
 import { played } from "../explain/causes/played.ts";
 
 /** 100 writes at each of two nodes. Those that fail are at B. */
-function figures(failed: number, ms = 10): Figures {
+function figures(failed: number, ms = 10): PhaseFigures {
   const facts = ["A", "B"].flatMap((node) =>
     Array.from({ length: 100 }, (_, at): Fact => {
       const isOk = node === "A" || at >= failed;
       return { kind: "write", node, at, endedAt: at + ms, isOk, witness: "client", events: [] };
     }),
   );
-  return figuresOf(facts, { from: 0, to: Infinity });
+  const [span, sides] = [{ from: 0, to: Infinity }, [{ nodes: ["B"], remark: "down" }, { nodes: ["A"] }]];
+  const layout = { members: ["A", "B"], sides, zones: new Map(), isLimited: false, findsStaleReads: true };
+  return phaseFiguresOf(facts, span, tallyOf(facts, span), layout);
 }
 
 const run = (...faults: (readonly [title: string, failed: number, ms?: number])[]): RunFigures => ({
   whole: figures(faults[0]?.[1] ?? 0),
   faults: [],
-  intervals: faults.map(([title, failed, ms]) => ({
-    title,
-    sides: [["B"]],
-    alongside: [],
-    durationMs: null,
+  intervals: [],
+  phases: faults.map(([name, failed, ms]) => ({
+    name,
+    from: 0,
+    to: null,
+    startMs: 0,
+    faults: [name],
+    changed: {},
+    begunBy: ["fault"],
+    endedBy: null,
     unavailable: [],
-    during: figures(failed, ms),
+    figures: figures(failed, ms),
   })),
 });
 
@@ -54,22 +62,25 @@ const textOf = (table: SideBySide): string =>
 
 const lasting = (durationMs: number | null): RunFigures => {
   const plain = run(["cut", 1]);
-  return { ...plain, intervals: [{ ...plain.intervals[0]!, durationMs }] };
+  return {
+    ...plain,
+    phases: [{ ...plain.phases[0]!, to: durationMs, endedBy: durationMs === null ? null : "fault-end" }],
+  };
 };
 
 const titleOf = (...lengths: (number | null)[]) => tableOf(lengths.map(lasting)).sections[0]!.title;
 
-const seeds = (...failed: number[]) => failed.map((count) => run(["B killed", count]));
+const seeds = (...failed: number[]) => failed.map((count) => run(["B down", count]));
 
 describe("the table of an experiment", () => {
   it("gives the range over the seeds, with its conditions and notes", () => {
     const table = tableOf(seeds(40, 9, 20), seeds(80, 80, 80));
     expect(table.headline).toBe("The same 200 requests and the same faults, under 2 settings");
     expect(textOf(table)).toContain(`W 1 (yours) | W 2
-During “B killed” (until the end)
+Phase 1: B down (until the end)
   failed in total | 5 to 20 % | 40 %
-  failed at B | 9 to 40 % | 80 %
-  failed at the others | 0 % | 0 %
+  failed at B (down) | 9 to 40 % | 80 %
+  failed at A | 0 % | 0 %
 Whole run
   failed | 9 to 40 | 80`);
     for (const text of [textOf(table), sideBySidePage(table)])
@@ -92,32 +103,37 @@ Whole run
     expect(whole!.rows[0]!.cells[0]!.bar).toEqual({ low: 0.25, high: 0.5 });
   });
 
+  it("says under the table that the seeds keep the arrivals, but not for a single seed", () => {
+    expect(textOf(tableOf(seeds(40, 9)))).toMatch(/Whole run[^]*same requests at the same times/);
+    expect(textOf(tableOf(seeds(40)))).not.toContain("at the same times");
+  });
+
   it("says that it is not complete, and gives no zero for a column without runs", () => {
     expect(textOf(tableOf(seeds(5, 5), []))).toMatch(/not complete: 2 of 4 runs[^]*failed \| 5 \| –/);
   });
 
-  it("matches faults by title and turn, and not by their place", () => {
+  it("matches phases by their faults and turn, and not by their place", () => {
     const table = tableOf([run(["kill", 1], ["kill", 2])], [run(["cut", 3], ["kill", 4])]);
     expect(
       table.sections
         .slice(0, -1)
         .map(({ title, rows }) => [title, ...rows[1]!.cells.map(({ text }) => text)]),
     ).toEqual([
-      ["During “kill” (until the end)", "1 %", "4 %"],
-      ["During “cut” (until the end)", "–", "3 %"],
-      ["During the 2nd “kill” (until the end)", "2 %", "–"],
+      ["Phase 1: kill (until the end)", "1 %", "4 %"],
+      ["Phase 2: cut (until the end)", "–", "3 %"],
+      ["Phase 3: kill (until the end)", "2 %", "–"],
     ]);
-    expect(textOf(table)).toContain("means that the fault did not occur in that run");
+    expect(textOf(table)).toContain("means that the phase did not occur in that run");
   });
 
-  it("gives the length of a fault over all runs", () => {
-    expect(titleOf(4_498, 4_503)).toBe("During “cut” (for 4.5 s)");
-    expect(titleOf(4_500, 6_000, null)).toBe("During “cut” (for 4.5 to 6 s, or until the end)");
+  it("gives the length of a phase over all runs", () => {
+    expect(titleOf(4_498, 4_503)).toBe("Phase 1: cut (for 4.5 s)");
+    expect(titleOf(4_500, 6_000, null)).toBe("Phase 1: cut (for 4.5 to 6 s, or until the end)");
   });
 
   it("says when only some seeds had a fault", () => {
     expect(textOf(tableOf([run(["A killed", 1]), run(["B killed", 2])]))).toContain(
-      "seeds had different faults",
+      "seeds had different phases",
     );
   });
 
@@ -127,10 +143,13 @@ Whole run
     );
   });
 
-  it("lists the worst of very many faults, and says so", () => {
+  it("lists the worst of very many phases, and says so", () => {
     const table = tableOf([run(...Array.from({ length: 30 }, (_, index) => [`f${index}`, index] as const))]);
-    expect(table.sections[0]!.title).toBe("During “f18” (until the end)");
-    expect(textOf(table)).toContain("Of 30 faults, the 12");
+    expect(table.sections.slice(0, 2).map(({ title }) => title)).toEqual([
+      "Phase 1: f0 (until the end)",
+      "Phase 20: f19 (until the end)",
+    ]);
+    expect(textOf(table)).toContain("Of 30 phases, the first and the 11 worst");
   });
 });
 

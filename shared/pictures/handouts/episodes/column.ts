@@ -1,7 +1,7 @@
 /** A column of headings, paragraphs, lists and drawings, which grows downwards from the point 0, 0. */
 import { type Font, type Measure, moved, type Shape } from "../../drawing/shapes.ts";
 import { heightOf, paragraph, wrap } from "../../drawing/text.ts";
-import type { ImpactTable } from "../../../trace/impact/table.ts";
+import type { PhaseCell, PhaseColumn } from "../../../trace/impact/phase-table.ts";
 
 /** In pixels, which are half points on paper. */
 const styles = {
@@ -17,9 +17,15 @@ const styles = {
 type StyleName = keyof typeof styles;
 
 const timeWidth = 84;
-const roomyTable = { labelWidth: 280, cellWidth: 120, indent: 18 };
-const narrowTable = { labelWidth: 240, cellWidth: 84, indent: 18 };
+const table = { labelWidth: 250, cellWidthMax: 200, cellGap: 10, indent: 18, gap: 24 };
 const notePadding = 12;
+
+export interface TableLine {
+  readonly label: string;
+  /** It divides the line above it. */
+  readonly isPart: boolean;
+  readonly cells: readonly PhaseCell[];
+}
 
 export interface Block {
   readonly shapes: readonly Shape[];
@@ -54,26 +60,39 @@ export class Column implements Block {
     this.add({ shapes, height: heightOf(lines, font) }, gap);
   }
 
-  writeTable({ headline, columns, rows, notes }: ImpactTable): void {
-    const isRoomy = this.width >= roomyTable.labelWidth + columns.length * roomyTable.cellWidth;
-    const table = isRoomy ? roomyTable : narrowTable;
-    this.write("finding", headline);
-    const head = { label: "", isPart: false, cells: columns.map((text) => ({ text, isBad: false })) };
-    for (const { label, isPart, cells } of [head, ...rows]) {
-      const { font, fill, gap } = styles.quiet;
-      const lines = wrap(label, font, table.labelWidth - (isPart ? table.indent : 0), this.measure);
-      const figures = cells.flatMap(({ text, isBad }, index) => {
-        const style = styles[isBad ? "fault" : "item"];
-        const right = table.labelWidth + (index + 1) * table.cellWidth;
-        return paragraph([text], right - this.measure(text, style.font), 0, style.font, style.fill);
+  writeTable(columns: readonly PhaseColumn[], lines: readonly TableLine[]): void {
+    const cellWidth = Math.min(table.cellWidthMax, (this.width - table.labelWidth) / columns.length);
+    const writeLine = (label: string, indent: number, cells: readonly [StyleName, string][], gap: number) => {
+      const { font, fill } = styles.quiet;
+      const head = label === "" ? [] : wrap(label, font, table.labelWidth - indent, this.measure);
+      const texts = cells.map(([name, text]) =>
+        text === "" ? [] : wrap(text, styles[name].font, cellWidth - table.cellGap, this.measure),
+      );
+      const shapes = cells.flatMap(([name], index) => {
+        const [style, right] = [styles[name], table.labelWidth + (index + 1) * cellWidth];
+        return texts[index]!.flatMap((text, line, all) => {
+          const top = heightOf(all.slice(0, line), font);
+          return paragraph([text], right - this.measure(text, style.font), top, style.font, style.fill);
+        });
       });
-      const shapes = [
-        ...paragraph(label === "" ? [] : lines, isPart ? table.indent : 0, 0, font, fill),
-        ...figures,
-      ];
-      this.add({ shapes, height: heightOf(label === "" ? [""] : lines, font) }, gap);
+      const height = Math.max(...[head, ...texts].map((each) => heightOf(each, font)));
+      this.add({ shapes: [...paragraph(head, indent, 0, font, fill), ...shapes], height }, gap);
+    };
+    const names = columns.map(({ name, faults }): [StyleName, string] => [
+      faults.length > 0 ? "fault" : "finding",
+      name,
+    ]);
+    writeLine("", 0, names, table.gap);
+    writeLine(
+      "",
+      0,
+      columns.map(({ when }) => ["quiet", when]),
+      0,
+    );
+    for (const { label, isPart, cells } of lines) {
+      const styled = cells.map(({ text, isBad }): [StyleName, string] => [isBad ? "fault" : "item", text]);
+      writeLine(label, isPart ? table.indent : 0, styled, styles.item.gap);
     }
-    for (const note of notes) this.write("quiet", note);
   }
 
   /** The user's own words stand in a frame. */

@@ -2,7 +2,7 @@
  * The pages of a session: a summary, and one for each chosen episode. They are A4, and longer only where the words need
  * it. A page that is exported alone ends with its content, so that it fits into another document.
  *
- * The summary brings further pages. The fault tables of a session with a load come before it. The steps of a
+ * The summary brings further pages. The table of phases of a session with a load comes before it. The steps of a
  * demonstration come last, and then its whole diagram, unless the last step shows all of it.
  */
 import { type Account, accountOf } from "../../../explain/episodes/account.ts";
@@ -14,8 +14,8 @@ import { pixelsPerCm, pointsPerPixel } from "../diagram/sizes.ts";
 import { type Sheet, sheetOf } from "../sheet.ts";
 import { type Block, Column } from "./column.ts";
 import { outgrowsStepPage, stepsWithPages, stepTitle, wholeDiagram, writeStep } from "./demonstration.ts";
-import { faultTables, faultTablesTitle } from "./fault-tables.ts";
 import { writeIllustration } from "./illustration.ts";
+import { phaseTables, phaseTablesTitle } from "./phase-tables.ts";
 import {
   asLine,
   type Attempt,
@@ -30,7 +30,6 @@ import {
   writeConditions,
 } from "./sections.ts";
 import { counted } from "../../../text/phrases.ts";
-import { type ImpactTable, tableOfRow } from "../../../trace/impact/table.ts";
 
 export interface Page {
   /** That of its episode, or `summaryId`. */
@@ -55,8 +54,6 @@ const diagramSizes = [
 interface EpisodeLayout {
   readonly stepsMax: number;
   readonly sizes: readonly Attempt[];
-  /** True when the table of a fault's impact is left out, apart from its headline and its notes. */
-  readonly lacksTable?: boolean;
 }
 
 const smallDiagrams = [10, 2].map((events) => ({ events, zoom: 0.86 }));
@@ -68,7 +65,6 @@ const episodeLayouts: readonly EpisodeLayout[] = [
   { stepsMax: 3, sizes: [{ events: 10 }, { events: 2 }] },
   // Text of 6 points, in which the diagram may need a row less.
   { stepsMax: 3, sizes: smallDiagrams },
-  { stepsMax: 3, sizes: smallDiagrams, lacksTable: true },
 ];
 /** From the fullest summary to the shortest. */
 const summaries = [
@@ -78,7 +74,7 @@ const summaries = [
 ];
 
 /**
- * With `widthCm`, each page is a figure of that width. Figures and `arePictures` get neither fault tables nor steps,
+ * With `widthCm`, each page is a figure of that width. Figures and `arePictures` get neither the table of phases nor steps,
  * because scripts know their files by number.
  */
 export function pagesOf(choice: Choice, measure: Measure, widthCm?: number, arePictures = false): Page[] {
@@ -130,7 +126,7 @@ export function pagesOf(choice: Choice, measure: Measure, widthCm?: number, areP
       return withDiagram(column, diagram);
     });
   return [
-    ...tables.map((column) => pageOf(summaryId, faultTablesTitle, () => column)),
+    ...tables.map((column) => pageOf(summaryId, phaseTablesTitle, () => column)),
     ...parts.map(ofPart),
     ...steps.map(ofStep),
     ...(isAlone ? [] : diagrams.map(ofDiagram)),
@@ -139,11 +135,11 @@ export function pagesOf(choice: Choice, measure: Measure, widthCm?: number, areP
 
 function tablePages({ title, episodes }: Choice, newColumn: () => Column): Column[] {
   const first = newColumn();
-  const blocks = faultTables(episodes, first.width, first.measure);
+  const blocks = phaseTables(episodes, first.width, first.measure);
   if (blocks.length === 0) return [];
   first.write("quiet", `${asLine(title)} · ${clusterLine(episodes)}`);
   writeConditions(first, episodes);
-  first.write("title", faultTablesTitle);
+  first.write("title", phaseTablesTitle);
   first.write("body", describeCounts(episodes.inquiry.eventLog, episodes.outline));
   const pages = [first];
   for (const block of blocks) {
@@ -179,14 +175,6 @@ function summaryPage(choice: Choice, newColumn: () => Column, next: number): Col
   return summaries.values().map(write).find(fitsPage) ?? write(summaries.at(-1)!);
 }
 
-/** The notes stay, because they qualify the headline. */
-const withoutFigures = ({ headline, notes }: ImpactTable): ImpactTable => ({
-  headline: `${headline} (The web page has the table.)`,
-  columns: [],
-  rows: [],
-  notes,
-});
-
 function episodePage(
   choice: Choice,
   episode: Episode,
@@ -198,14 +186,14 @@ function episodePage(
   const { inquiry } = episodes;
   const account = accountOf(inquiry, episode);
   const illustration = illustrationFor(inquiry, episode);
-  const around = (diagram: Block | null, { stepsMax, lacksTable = false }: EpisodeLayout): Column => {
+  const around = (diagram: Block | null, { stepsMax }: EpisodeLayout): Column => {
     const column = newColumn();
     column.write("quiet", [choice.title, clusterLine(episodes), place].filter(Boolean).join(" · "));
     writeConditions(column, episodes, episode);
     column.write("title", asLine(episode.title));
     writeAccount(column, inquiry, episode, account);
-    const table = episode.kind === "fault" ? tableOfRow(episode.example) : null;
-    if (table !== null) column.writeTable(lacksTable ? withoutFigures(table) : table);
+    const { impact } = episode.example;
+    if (impact !== undefined) column.write("finding", asLine(impact.sentence));
     if (illustration !== null) writeIllustration(column, illustration);
     if (diagram !== null) column.add(diagram, diagramGap);
     writeSteps(column, episodes, account, stepsMax);

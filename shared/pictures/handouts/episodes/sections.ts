@@ -20,7 +20,9 @@ import { diagramOf } from "../diagram/diagram.ts";
 import { pixelsPerCm } from "../diagram/sizes.ts";
 import { type Block, Column } from "./column.ts";
 import type { Illustration } from "./illustration.ts";
-import { conditionRemarks, conditionsIn, withoutHeadline } from "../../../trace/conditions.ts";
+import { conditionRemarks, conditionsIn, hasSlowMotion, withoutHeadline } from "../../../trace/conditions.ts";
+import { ranInSlowMotion } from "../../../trace/impact/phase-table.ts";
+import { phasesIn } from "../../../trace/outline/outline.ts";
 import { wholeSpanOf } from "../../../explain/episodes/groups.ts";
 import { stageHeading } from "../../../report/stage-lines.ts";
 import { comparedTable } from "./compared-table.ts";
@@ -260,5 +262,7 @@ export function writeConditions(
 ): void {
   if (isDemonstration(outline)) return;
   const conditions = withoutHeadline(conditionsIn(eventLog, episode && wholeSpanOf(episode)));
-  for (const remark of conditionRemarks(conditions)) column.write("quiet", remark);
+  const phases = episode === undefined && hasSlowMotion(conditions) ? phasesIn(eventLog) : [];
+  const isSlow = phases.length > 0 ? ranInSlowMotion(phases) : undefined;
+  for (const remark of conditionRemarks(conditions, isSlow)) column.write("quiet", remark);
 }

@@ -7,7 +7,6 @@ import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { bands } from "../../../../shared/trace/faults/bands.ts";
 import { standingFaults } from "../../../../shared/trace/faults/in-force.ts";
 import { faultLabel } from "../../../../shared/trace/faults/labels.ts";
-import { tableOfRow } from "../../../../shared/trace/impact/table.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { runFigures } from "../../../../shared/trace/outline/run-figures.ts";
 import { justBefore } from "../../../../shared/trace/search/subject.ts";
@@ -61,7 +60,7 @@ it("shows a kill until the node has started, and keeps the figures of the JSON f
   const ready = at(4).lab("node-started", { node: "A", life: 2 });
   expect(lines()).toEqual(["A killed for 3 s", "A restarted"]);
   expect(rows()[0]!.subject.span!.to).toBe(justBefore(ready.at));
-  expect(tableOfRow(rows()[0]!)!.headline).toBe("1 of 1 request failed during this fault.");
+  expect(rows()[0]!.impact!.sentence).toBe("1 of 1 request failed in the phase “A down”.");
   expect(runFigures(trace.events)).toMatchObject({
     faults: [{ during: { requests: 0 } }],
     intervals: [{ durationMs: 3_000, during: { byState: { starting: { A: { failed: 1 } } } } }],
@@ -145,19 +144,15 @@ it("counts no idle time as a time without success", () => {
 });
 
 it("never lists a dead node among the running ones, also if the load avoids it", () => {
-  const { at, rows, compared, served } = session();
+  const { at, compared, served } = session();
   served(0.5, "B");
   at(1).lab("kill", { node: "A" });
   served(2, "B");
   at(3).lab("kill", { node: "B" });
   served(4, "C", false);
-  const parts = tableOfRow(rows()[0]!)!.rows.filter(({ isPart }) => isPart);
-  expect([...parts, ...compared().sections[0]!.rows].map(({ label }) => label)).toEqual([
-    "at B (outside the outage)",
-    "at C (running)",
-    "failed in total, of 2 requests",
-    "failed at B (outside the outage), of 1 request",
-    "failed at the others (running), of 1 request",
+  expect(compared().sections[2]!.rows.map(({ label }) => label)).toEqual([
+    "failed in total, of 1 request",
+    "failed at C, of 1 request",
   ]);
 });
 
@@ -182,24 +177,27 @@ it("ends a fault with its interval, whichever act ends that", () => {
 });
 
 it("never counts a second dead node among the others", () => {
-  const { at, rows, compared, served, refused } = session();
+  const { at, compared, served, refused } = session();
   at(1).lab("kill", { node: "A" });
   served(2, "B");
   at(3).lab("kill", { node: "B" });
   refused(4, "A");
   refused(5, "B");
   served(6, "C");
-  const parts = tableOfRow(rows()[0]!)!.rows.filter(({ isPart }) => isPart);
   expect(
-    [...parts, ...compared().sections[0]!.rows].map(({ label, cells }) => `${label}: ${cells.at(-1)!.text}`),
+    compared()
+      .sections.slice(0, 2)
+      .flatMap(({ title, rows }) => [
+        title,
+        ...rows.map(({ label, cells }) => `${label}: ${cells[0]!.text}`),
+      ]),
   ).toEqual([
-    "at A, B (down): 2 of 2",
-    "at B (outside the outage): 0 of 1",
-    "at C (running): 0 of 1",
-    "failed in total, of 4 requests: 50 %",
+    "Phase 1: A down (for 2 s)",
+    "failed in total, of 1 request: 0 %",
+    "Phase 2: A, B down (until the end)",
+    "failed in total, of 3 requests: 67 %",
     "failed at A, B (down), of 2 requests: 100 %",
-    "failed at B (outside the outage), of 1 request: 0 %",
-    "failed at the others (running), of 1 request: 0 %",
+    "failed at C, of 1 request: 0 %",
   ]);
 });
 
@@ -213,11 +211,11 @@ it.each([
   at(3).lab(end, { node: "A" });
   if (end === "restart") at(3).lab("node-started", { node: "A", life: 2 });
   served(3.5, "A", false);
-  const { headline, notes } = tableOfRow(rows()[0]!)!;
-  const caveat = "Requests from outside the lab to A may be missing.";
-  expect(headline).toBe(`No recorded request failed during this fault. ${caveat}`);
-  expect(notes.join()).not.toContain("after the fault ended");
-  expect(compared().headline).toContain(caveat);
+  const caveat = "from outside the lab to A may be missing";
+  expect(rows()[0]!.impact!.sentence).toMatch(
+    new RegExp(`^No recorded request failed in the phase “A \\w+” \\(requests ${caveat}\\)\\.$`),
+  );
+  expect(compared().headline).toContain(`Requests ${caveat}.`);
 });
 
 it.each([

@@ -118,7 +118,7 @@ function checkStates({ eventLog, record }: Played): void {
   }
 }
 
-/** The outline, the chart, the diagrams with their captions, and both kinds of table. */
+/** The outline, the chart, the diagrams with their captions, and an experiment's JSON. */
 function checkFaults({ eventLog, record, outages }: Played): void {
   const { faults, intervals } = runFigures(eventLog.all);
   const requests = factsOf(eventLog).filter(isOutcome);
@@ -150,7 +150,6 @@ function checkFaults({ eventLog, record, outages }: Played): void {
       count.requests += 1;
       count.failed += Number(!request.isOk);
     }
-    expect(row.impact?.during.byState ?? {}).toMatchObject(byState);
     expect(intervals[place]).toMatchObject({ durationMs: near(to - from), during: { byState } });
     expect(faults[place]!.during.requests).toBe(sent(from, commandAt).length);
   }

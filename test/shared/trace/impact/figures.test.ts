@@ -14,9 +14,9 @@ import { scenarioSchema } from "../../../../shared/scenario/schema.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { type Figures, figuresOf } from "../../../../shared/trace/impact/figures.ts";
-import { impactTable, impactSummary, tableOfRow } from "../../../../shared/trace/impact/table.ts";
+import { phaseTable } from "../../../../shared/trace/impact/phase-table.ts";
 import { Causality } from "../../../../shared/trace/order/causality.ts";
-import { factsOf, outlineOf } from "../../../../shared/trace/outline/outline.ts";
+import { factsOf, outlineOf, phasesIn } from "../../../../shared/trace/outline/outline.ts";
 import { finish } from "../../../../shared/work.ts";
 import { sweepSeeds } from "../../../sweep.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
@@ -96,6 +96,7 @@ function expectFigures(figures: Figures, all: Noted, from: number, to: number): 
 const foundBy = (eventLog: EventLog) => finish(findingsOf(new Inquiry(eventLog, new Causality(eventLog))));
 const impactsIn = (events: readonly RecordedEvent[]) =>
   outlineOf(EventLog.of(events)).rows.flatMap(({ impact }) => impact ?? []);
+const tableOf = (events: readonly RecordedEvent[]) => phaseTable(phasesIn(EventLog.of(events)));
 
 it.each(sweepSeeds(12, 1))("equals the clients' own record of a run: seed %i", (seed) => {
   const draw = drawFrom(seed);
@@ -172,22 +173,22 @@ it.each([1, 2])("fails inside a cut what the owners predict, with R and W %i", (
 
   const impacts = impactsIn(record.events);
   expect(impacts).toHaveLength(1);
-  const { before, during, after } = impacts[0]!;
-  expectFigures(before, noted, 0, from);
-  expectFigures(during, noted, from, healedAt);
+  const [before, during, after] = phasesIn(eventLog).map(({ figures }) => figures!);
+  expectFigures(before!, noted, 0, from);
+  expectFigures(during!, noted, from, healedAt);
   expectFigures(after!, noted, healedAt, Infinity);
-  const stale = [before, during, after!].reduce((sum, { anomalies }) => sum + anomalies["stale read"], 0);
+  const stale = [before!, during!, after!].reduce((sum, { anomalies }) => sum + anomalies["stale read"], 0);
   expect(foundBy(eventLog).filter(({ kind }) => kind === "stale read")).toHaveLength(stale);
   const episodes = episodesIn({ eventLog, causality: new Causality(eventLog) }, []);
   const ids = episodes.all.filter(({ example }) => example.impact).map(({ id }) => id);
   const page = pagesOf({ title: "Test", episodes, ids }, measure)[0]!.draw();
   expect(wordsOf(page)).toContain(
-    `failed ${before.failed} ${during.failed} ${after!.failed} at nodes 1, 2, 3`,
+    `${during!.failed} of ${during!.requests} requests failed in the phase “nodes 4, 5 cut off”`,
   );
   expect([...layoutFlaws(page)]).toEqual([]);
   const run = { record, history: runHistory(record), ...explainRun(record, verdict), isVirtual: true };
-  expect(runPage(runReport("", verdict, run, { again: { command: "" } }), run).impacts).toMatchObject(
-    impacts.map(impactTable),
+  expect(runPage(runReport("", verdict, run, { again: { command: "" } }), run).phases).toEqual(
+    tableOf(record.events),
   );
 });
 
@@ -208,20 +209,19 @@ it("counts a lab's requests to a paused node with their wait, and names faults t
   await lab.pass(3_000);
   await lab.call("node.resume", { node: "node-2" });
   await lab.pass(6_000);
-  const impact = impactsIn(lab.recorded())[0]!;
-  expect(impact.during).toMatchObject(countsOf(await Promise.all([abandoned, ...asked])));
-  expect(impact.during.writes!.p99Ms).toBeGreaterThan(3_000);
-  expect(impactTable(impact)).toMatchObject({
-    headline: expect.stringMatching(/^\d of 13 requests failed during this fault\.$/),
-    columns: ["before", "during"],
-    notes: ["It overlaps with: node-2 paused."],
-  });
+  const phases = phasesIn(EventLog.of(lab.recorded()));
+  expect(phases.map(({ name }) => name)).toEqual(["node-1 down; node-2 paused", "node-1 down"]);
+  expect(phases[0]!.figures).toMatchObject(countsOf(await Promise.all([abandoned, ...asked])));
+  expect(phases[0]!.figures!.writes!.p99Ms).toBeGreaterThan(3_000);
+  expect(impactsIn(lab.recorded())[0]!.sentence).toMatch(
+    /^\d of 13 requests failed in the phase “node-1 down; node-2 paused”\.$/,
+  );
   const old = lab
     .recorded()
     .map((event) =>
       event.name === "node-added" ? { ...event, detail: { node: event.detail!["node"]! } } : event,
     );
-  expect(impactTable(impactsIn(old)[0]!).notes.at(-1)).toContain("nodes' view");
+  expect(tableOf(old).notes.join()).toContain("nodes' view");
 });
 
 it.each(sweepSeeds(4))("equals the load's own counts in a lab: seed %i", async (seed) => {
@@ -312,13 +312,16 @@ it("counts stale reads, conflicts and lost writes in the span in which they came
   await lab.call("node.kill", { node: "node-3" });
   await lab.call("node.wipe", { node: "node-3" });
   await lab.pass(3_000);
-  const [first, second] = impactsIn(lab.recorded()).map((impact) =>
-    Object.fromEntries(
-      impactTable(impact).rows.map(({ label, cells }) => [label, cells.map(({ text }) => text).join(" ")]),
-    ),
-  );
-  expect(first).toMatchObject({ requests: "0 6 0", "stale reads": "0 1 0", conflicts: "0 0 2" });
-  expect(second).toMatchObject({ requests: "0 3", "stale reads": "0 0", "lost writes": "0 3" });
+  const rows = tableOf(lab.recorded()).rows.map(({ label, cells }) => [
+    label,
+    cells.map(({ text }) => text).join(" | "),
+  ]);
+  expect(Object.fromEntries(rows)).toMatchObject({
+    failed: "0 of 6 | – | 0 of 3",
+    "stale reads": "1 | 0 | 0",
+    conflicts: "0 | 2 | 0",
+    "lost writes": "0 | 0 | 3",
+  });
 });
 
 it("counts what follows a fault that is over at once", async () => {
@@ -331,11 +334,14 @@ it("counts what follows a fault that is over at once", async () => {
   await lab.pass(1_000);
   await lab.call("node.wipe", { node: "node-2" });
   await expect(lab.call("data.get", { node: "node-1", key: "k", r: 3 })).rejects.toThrow(/./);
-  expect(impactsIn(lab.recorded()).map((each) => [impactTable(each).headline, impactSummary(each)])).toEqual([
-    ["No request failed after this fault.", null],
-    ["No request failed after this fault.", null],
-    ["1 of 1 request failed during this fault.", "1 of 1 request failed"],
-    ["1 of 1 request failed after this fault.", "1 request failed"],
+  expect(impactsIn(lab.recorded()).map(({ sentence, figure }) => [sentence, figure])).toEqual([
+    ["No request failed in the phase “normal (after: node-1 killed)”.", null],
+    ["No request failed in the phase “normal (after: node-1 killed)”.", null],
+    [
+      "1 of 1 request failed in the phase “node-2 down (after: Disk of node-2 wiped)”.",
+      "1 of 1 request failed",
+    ],
+    ["1 of 1 request failed in the phase “node-2 down (after: Disk of node-2 wiped)”.", "1 request failed"],
   ]);
 });
 
@@ -348,15 +354,12 @@ it("gives whole figures or says that it has none, when it forgets old requests",
   const [whole, limited] = [Infinity, 250].map((factsMax) => {
     const fold = new OutlineFold(events[0]!, undefined, factsMax);
     fold.take(events);
-    const tables = fold.read().outline.rows.flatMap((row) => tableOfRow(row) ?? []);
+    const sentences = fold.read().outline.rows.flatMap(({ impact }) => impact?.sentence ?? []);
     expect(fold.facts.all.length).toBeLessThanOrEqual(factsMax);
-    return tables;
+    return { sentences, figures: fold.phases().map(({ figures }) => figures) };
   });
-  expect(limited).toMatchObject([
-    whole![0],
-    { headline: "This fault has no measurements.", rows: [] },
-    whole![2],
-  ]);
+  expect(limited!.figures).toEqual(whole!.figures.with(3, null));
+  expect(limited!.sentences).toEqual(whole!.sentences.with(1, expect.stringContaining("no measurements")));
 });
 
 it("gives no figures of an excerpt, and names a gap", () => {
@@ -367,17 +370,11 @@ it("gives no figures of an excerpt, and names a gap", () => {
     ...events,
     { ...last, id: events.length + 1, seq: events.length, name, detail },
   ];
-  const [ofExcerpt] = impactsIn(
-    excerptOf(withEvent("note", { text: "x".repeat(200 * excerptEventsMax) }), []),
-  );
-  expect(impactTable(ofExcerpt!)).toMatchObject({
-    rows: [],
-    notes: [expect.stringContaining("only a part")],
-  });
-  expect(impactSummary(ofExcerpt!)).toBeNull();
-  expect(impactTable(impactsIn(withEvent("gap", { node: "node-1" }))[0]!).notes.join()).toContain(
-    "has a gap",
-  );
+  const excerpt = excerptOf(withEvent("note", { text: "x".repeat(200 * excerptEventsMax) }), []);
+  const caveat: unknown = expect.stringContaining("only a part");
+  expect(tableOf(excerpt)).toMatchObject({ rows: [], notes: [caveat] });
+  expect(impactsIn(excerpt)).toMatchObject([{ figure: null, sentence: caveat }]);
+  expect(tableOf(withEvent("gap", { node: "node-1" })).notes.join()).toContain("has a gap");
 });
 
 it("does not name a last failure that the next fault may have met", () => {

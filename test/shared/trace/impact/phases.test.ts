@@ -105,7 +105,7 @@ describe.each(sweepSeeds(9, 1))("a generated run: seed %i", (seed) => {
       const to = borders[place + 1] ?? Infinity;
       const [{ name }, settledAt] = [phases[place]!, from + 499];
       for (const each of lasting)
-        expect(name.split(", after")[0]!.includes(each.name), `${each.name} in ${name}`).toBe(
+        expect(name.split(" (after")[0]!.includes(each.name), `${each.name} in ${name}`).toBe(
           each.from <= settledAt && settledAt < each.to,
         );
       const sent = requests.filter((each) => from <= each.from && each.from < to);

@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
+import { describeRecovery } from "../../../../shared/trace/impact/phases.ts";
 import {
-  describeRecovery,
-  describeRetryShare,
   failureCourseOf,
+  type RecoveryFacts,
   recoveryOf,
+  withStuck,
 } from "../../../../shared/trace/impact/recovery.ts";
 
 /** One request every 100 ms from time 0: "x" has failed, and "." has succeeded. */
@@ -21,15 +22,29 @@ function figures(pattern: string, attempts = pattern.length) {
 const [ok, bad] = [(count: number) => ".".repeat(count), (count: number) => "x".repeat(count)];
 const facts = { before: figures(ok(50)), during: figures(bad(50)), endedAt: 0, capacityDuring: () => null };
 
+const phase = {
+  name: "",
+  from: 0,
+  to: null,
+  startMs: 0,
+  faults: [],
+  changed: {},
+  begunBy: [],
+  endedBy: null,
+  unavailable: [],
+};
+const wordsOf = (others: Pick<RecoveryFacts, "after"> & Partial<RecoveryFacts>) =>
+  describeRecovery({ ...phase, recovery: recoveryOf({ ...facts, ...others })! }, "the fault ended", true);
+
 it.each([
-  [ok(30), "Recovery was immediate: no request failed after the fault ended."],
-  [bad(15) + ok(30), "Recovery took 1.5 s. From then on, no request failed."],
-  [bad(5) + ok(9) + bad(1) + ok(30), "Recovery took 1.5 s. From then on, no request failed."],
-  [bad(5) + ok(30) + bad(1) + ok(30), "Recovery took 500 ms. From then on, only isolated requests failed."],
-  [bad(420), "The cluster had not recovered 42 s after the fault ended."],
-  ["x..".repeat(40), "The cluster had not recovered 12 s after the fault ended."],
-])("case %#: says how the failures ended", (after, sentence) => {
-  expect(describeRecovery(recoveryOf({ ...facts, after: figures(after) })!, false)).toBe(sentence);
+  [ok(30), "recovery was immediate"],
+  [bad(15) + ok(30), "recovery took 1.5 s"],
+  [bad(5) + ok(9) + bad(1) + ok(30), "recovery took 1.5 s"],
+  [bad(5) + ok(30) + bad(1) + ok(30), "recovery took 500 ms"],
+  [bad(420), "the cluster had not recovered 42 s after the fault ended"],
+  ["x..".repeat(40), "the cluster had not recovered 12 s after the fault ended"],
+])("case %#: says how the failures ended", (after, words) => {
+  expect(wordsOf({ after: figures(after) })).toBe(words);
 });
 
 it.each([
@@ -42,9 +57,21 @@ it.each([
 });
 
 it("compares the attempts with the capacity", () => {
-  const recovery = recoveryOf({ ...facts, after: figures(bad(100), 400), capacityDuring: () => 16 })!;
-  expect(describeRecovery(recovery, false)).toBe(
-    "The cluster had not recovered 10 s after the fault ended. Attempts were at 2.5 times its capacity.",
+  const others = { after: figures(bad(100), 400), capacityDuring: () => 16 };
+  expect(wordsOf(others)).toBe(
+    "the cluster had not recovered 10 s after the fault ended, with attempts at 2.5 times its capacity",
   );
-  expect(describeRetryShare(recovery)).toBe("After the fault, 75 % of the attempts were retries.");
+  expect(recoveryOf({ ...facts, ...others })!.retryShare).toBe(0.75);
+});
+
+it.each([
+  ["were being retried well before it", 1, 100, true],
+  ["were first retried after it", 1, 9_000, false],
+  ["are few among successes", 8, 100, false],
+])("requests that fail after the next change, and %s", (_, every, retriedMs, persists) => {
+  const outcomes = Array.from({ length: 60 }, (__, index) => {
+    const [at, isOk] = [100 * index, index < 10 || index % every > 0];
+    return isOk ? { at, endedAt: at + 10, isOk } : { at, endedAt: 20_000, isOk, retriedAt: at + retriedMs };
+  });
+  expect(withStuck(failureCourseOf(outcomes, 6_000), outcomes, 6_000)!.persists).toBe(persists);
 });

@@ -5,7 +5,7 @@ import { detailOf, isLab } from "../../../../shared/events/typed.ts";
 import { attemptQuestions } from "../../../../shared/explain/causes/attempts.ts";
 import type { DataRequest } from "../../../../shared/scenario/run.types.ts";
 import type { Figures } from "../../../../shared/trace/impact/figures.ts";
-import { impactTable } from "../../../../shared/trace/impact/table.ts";
+import { phaseTable } from "../../../../shared/trace/impact/phase-table.ts";
 import { OutlineFold } from "../../../../shared/trace/outline/fold.ts";
 import { chartOf, outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { figuresOfFold, runFigures } from "../../../../shared/trace/outline/run-figures.ts";
@@ -89,16 +89,16 @@ it.each(seeds)("seed %i: a request counts once, and its latency covers all attem
   expect(requests.some(({ attempts }) => attempts > 1)).toBe(true);
   expectFigures(runFigures(record.events).whole, requests);
 
-  const { impact } = outlineOf(eventLog).rows.find((row) => row.impact !== undefined)!;
+  const { phases } = chartOf(eventLog)!;
   const { from, to } = chartOf(eventLog)!.faults[0]!;
   const after = requests.filter((each) => each.from >= to!);
   expectFigures(
-    impact!.during,
+    phases[1]!.figures!,
     requests.filter((each) => from <= each.from && each.from < to!),
   );
-  expectFigures(impact!.after!, after);
-  expect(impactTable(impact!).rows.map(({ label }) => label)).toContain("attempts per request");
-  const { recovery } = impact!;
+  expectFigures(phases[2]!.figures!, after);
+  expect(phaseTable(phases).rows.map(({ label }) => label)).toContain("attempts per request");
+  const { recovery } = phases[2]!;
   if (recovery === undefined) return;
   const later = after.filter((each) => each.from > to! + recovery.ms + 0.01);
   if (recovery.isRecovered) expect(countOf(later).failed).toBe(recovery.isolated);
