@@ -2486,6 +2486,8 @@ export interface KeptHunt {
   /** The names of its folder and of its scenario. */
   readonly name: string;
   readonly scenario: string;
+  /** In milliseconds since 1970. Absent if the lab has not named the folder. */
+  readonly startedAt?: number;
 }
 
 export interface TransferResults {
@@ -3163,6 +3165,8 @@ export interface HuntState {
   readonly failures: readonly HuntFailure[];
   /** For each rare path, the number of runs that reached it. */
   readonly reached: Readonly<Record<string, number>>;
+  /** Absent before the first runs have ended, and for a hunt on real processes or of an earlier version. */
+  readonly checked?: HuntChecks;
   readonly error: string | null;
   /** Absent for a hunt that this lab runs. */
   readonly opened?: OpenedHunt;
@@ -3192,6 +3196,20 @@ export interface HuntFailure {
   readonly group?: { readonly count: number; readonly seeds: readonly number[] };
   /** In an opened hunt, in place of `session`: the file of the minimised or kept run, for `session.import`. */
   readonly recording?: string;
+}
+
+/** What the runs of a hunt have checked. */
+export interface HuntChecks {
+  /** The runs that have recorded this. Real runs and those of earlier versions have not. */
+  readonly runs: number;
+  /** The calls of clients in these runs, including retries and final reads. */
+  readonly operations: number;
+  /** In words. Empty if no run has reached its end. */
+  readonly expectations: readonly string[];
+  /** The kinds that the storm draws from. */
+  readonly randomFaults: readonly string[];
+  /** The kinds that every run has. */
+  readonly fixedFaults: readonly string[];
 }
 
 /** What is known of a hunt that was read from the disk. */

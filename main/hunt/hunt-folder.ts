@@ -102,11 +102,17 @@ const kept = 5;
 export function nextHuntFolder(parent: string, at: Date): string {
   const there = existsSync(parent) ? readdirSync(parent).sort() : [];
   const hunts = there
-    .filter((name) => /^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d\.\d{3}Z$/.test(name))
+    .filter((name) => startOfHunt(name) !== undefined)
     .map((name) => join(parent, name))
     .filter(isHuntFolder);
   for (const old of hunts.slice(0, -kept)) removeHunt(old);
   return join(parent, at.toISOString().replaceAll(":", "-"));
+}
+
+/** The time in a name that `nextHuntFolder` has given. Undefined for any other name. */
+export function startOfHunt(name: string): number | undefined {
+  const [, day, time] = /^(\d{4}-\d\d-\d\d)T(\d\d-\d\d-\d\d\.\d{3}Z)$/.exec(name) ?? [];
+  return (time && Date.parse(`${day}T${time.replaceAll("-", ":")}`)) || undefined;
 }
 
 /** Deletes a hunt and its results. Files that somebody has added or changed stay, and then the folder stays too. */

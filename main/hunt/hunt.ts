@@ -8,6 +8,8 @@
 import { badInput, LabError } from "../../shared/contract/errors.ts";
 import { CodeError } from "../../shared/guard/types.ts";
 import { plural } from "../../shared/text/phrases.ts";
+import type { HuntChecks } from "../../shared/text/hunt-checks.ts";
+import { withBatch } from "./checked.ts";
 import { groupFailures, signatureOf } from "./groups.ts";
 import {
   type FinishedBatch,
@@ -68,6 +70,8 @@ export interface HuntProgress {
   readonly untested?: number;
   /** What the runs of an algorithm have reached. Before the final state, it may lack the latest runs. */
   readonly saw: Saw | null;
+  /** Absent on real processes. */
+  readonly checked?: HuntChecks | undefined;
   /** Describes the failure that is being minimised; null when there is none. */
   readonly minimising: string | null;
   /** True when no seed is left to run and no failure to minimise. */
@@ -117,6 +121,7 @@ class Hunt {
   #first: FoundFailure | null = null;
   #done = 0;
   #events = 0;
+  #checked: HuntChecks | undefined;
   #virtualMs = 0;
   #minimising: string | null = null;
   #isFinished = false;
@@ -320,6 +325,7 @@ class Hunt {
   #count(batch: FinishedBatch): void {
     const { runs, reached, saw } = batch;
     this.#done += runs;
+    this.#checked = withBatch(this.#checked, batch);
     if (saw !== undefined) this.#sighted.push(batch);
     for (const [path, count] of Object.entries(reached)) {
       this.#reached[path] = (this.#reached[path] ?? 0) + count;
@@ -354,6 +360,7 @@ class Hunt {
       minimised: this.#ledger.minimised,
       reached: this.#reached,
       saw: this.#sawSoFar(),
+      checked: this.#checked,
       minimising: this.#minimising,
       isFinished: this.#isFinished,
     };

@@ -93,6 +93,16 @@ const batchSchema = z.object({
   untested: whole.optional(),
   /** Only for an algorithm. */
   saw: coverageSchema.optional(),
+  /** Only for simulated runs: the calls of their clients. */
+  operations: whole.optional(),
+  /** It is the same for all seeds, so each thread writes it once. */
+  checks: z
+    .object({
+      expectations: z.array(z.string()),
+      randomFaults: z.array(z.string()),
+      fixedFaults: z.array(z.string()),
+    })
+    .optional(),
 });
 export type FinishedBatch = Readonly<z.infer<typeof batchSchema>>;
 

@@ -20,6 +20,8 @@ import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import { codeFilesOf } from "../../shared/scenario/code-files.ts";
 import { failureOf, wayOf } from "./failure.ts";
 import type { FoundFailure } from "./ledger-file.ts";
+import { checksOf } from "./checked.ts";
+import type { FinishedBatch } from "./ledger-file.ts";
 import type { FromWorker, ToWorker, WorkerSetup } from "./messages.ts";
 import { nativeHasher } from "../scenario/native-hasher.ts";
 import { leaveRun, simulatedRun } from "../scenario/run-folder.ts";
@@ -113,10 +115,14 @@ const run = (candidate: Scenario, seed: number, watched = algorithm): Simulation
     keepEvents: "judged",
   });
 
+let hasToldChecks = false;
+
 function runAll(seeds: readonly number[]): void {
   const reached: Record<string, number> = {};
   let events = 0;
   let virtualMs = 0;
+  let operations = 0;
+  let checks: FinishedBatch["checks"];
   const lookout = lookoutOf(scenario, algorithm);
   for (const seed of seeds) {
     let result: SimulationResult;
@@ -130,12 +136,15 @@ function runAll(seeds: readonly number[]): void {
     }
     events += result.events;
     virtualMs += result.virtualMs;
+    operations += result.record.calls.length;
+    if (!hasToldChecks && result.verdict.broken === null) checks ??= checksOf(scenario, result.verdict);
     for (const path of Object.keys(result.reached)) reached[path] = (reached[path] ?? 0) + 1;
     lookout?.storm(result.record);
     const failure = stormFailure(seed, result.verdict) ?? searchFailure(seed, lookout);
     lookout?.endSeed();
     if (failure !== null) post({ kind: "failure", failure });
   }
+  hasToldChecks ||= checks !== undefined;
   post({
     kind: "batch",
     batch: {
@@ -143,6 +152,8 @@ function runAll(seeds: readonly number[]): void {
       last: seeds.at(-1)!,
       runs: seeds.length,
       reached,
+      operations,
+      ...(checks && { checks }),
       ...(lookout && { saw: lookout.coverage }),
     },
     events,

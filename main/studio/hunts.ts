@@ -128,6 +128,7 @@ export class Hunts {
       seedsPerSecond: seconds > 0 ? progress.done / seconds : 0,
       failures: progress.failures.slice(0, failuresMax).map((failure) => this.#failureOf(failure, progress)),
       reached: { ...progress.reached },
+      ...(progress.checked && { checked: progress.checked }),
     });
   }
 

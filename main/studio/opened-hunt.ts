@@ -2,12 +2,14 @@
 import { existsSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import type { HuntFailure, HuntState, KeptHunt } from "../../shared/contract/studio.ts";
+import { withoutAbsent } from "../../shared/fields.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
 import { huntsRarePaths, takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import { userPath } from "../files/path.ts";
 import { namesIn } from "../files/size.ts";
+import { checksIn } from "../hunt/checked.ts";
 import { fillCommand, gapSeedsText, unknownScenario } from "../hunt/describe-gap.ts";
-import { isShardFolderName } from "../hunt/hunt-folder.ts";
+import { isShardFolderName, startOfHunt } from "../hunt/hunt-folder.ts";
 import {
   type FoundFailure,
   ledgerName,
@@ -34,7 +36,8 @@ export function keptHunts(parent: string): KeptHunt[] {
       const shard = namesIn(path).find(isShardFolderName) ?? "";
       try {
         const head = readLedger(join(path, shard), { headOnly: true })?.head;
-        return head === undefined ? [] : [{ path, name, scenario: head.hunt.name }];
+        const started = withoutAbsent({ startedAt: startOfHunt(name) });
+        return head === undefined ? [] : [{ path, name, scenario: head.hunt.name, ...started }];
       } catch (error) {
         if (error instanceof LedgerProblem) return [];
         throw error;
@@ -75,6 +78,7 @@ export function openHunt(typed: string, library: Library, version: string): Hunt
   const ledgers = findLedgers([folder]);
   const merged = mergeLedgers(ledgers);
   const { hunt, origin, done, reached, groups, gaps } = merged;
+  const checked = checksIn(merged.batches);
   const copy = join(folder, runFiles.scenario);
   const file = existsSync(copy) ? copy : (origin?.file ?? unknownScenario);
   return {
@@ -83,6 +87,7 @@ export function openHunt(typed: string, library: Library, version: string): Hunt
     to: hunt.to,
     done,
     reached,
+    ...(checked && { checked }),
     status: "over",
     seedsPerSecond: 0,
     error: null,

@@ -7,6 +7,7 @@ import { Button } from "../base/ui/button.tsx";
 import { Input, Select } from "../base/ui/field.tsx";
 import { Form, Problem } from "../base/ui/form.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
+import { WithCode } from "../base/ui/with-code.tsx";
 import styles from "./hunt.module.css";
 import { useStudio } from "./studio.ts";
 import { rangeProblem } from "./describe.ts";
@@ -16,9 +17,13 @@ type Wish = ReturnType<typeof useStudio.getState>["hunt"];
 const change = (changes: Partial<Wish>) =>
   useStudio.setState(({ hunt }) => ({ hunt: { ...hunt, ...changes } }));
 
-const rankOf = ({ hasStorm, lesson }: ScenarioInfo): number => (lesson !== null ? 2 : hasStorm ? 0 : 1);
+/** It has a bug that a hunt finds in seconds, so the first hunt shows a failure and its proof. */
+const firstHunt = "register-without-write-back";
 
-/** Lists storms first, because different seeds change them most. */
+const rankOf = ({ id, hasStorm, lesson }: ScenarioInfo): number =>
+  id === firstHunt ? -1 : lesson !== null ? 2 : hasStorm ? 0 : 1;
+
+/** Lists storms before the others, because different seeds change them most. */
 const bySeedsWorth = (scenarios: readonly ScenarioInfo[]) =>
   scenarios.toSorted((a, b) => rankOf(a) - rankOf(b));
 
@@ -32,6 +37,7 @@ export function HuntForm(props: {
   const isRunning = props.hunt?.status === "running";
   const problem = rangeProblem(wish.from, wish.to);
   const problemId = useId();
+  const aboutId = useId();
   const { run } = labStore.getState();
   const start = () => {
     if (problem !== null || isRunning) return;
@@ -42,11 +48,15 @@ export function HuntForm(props: {
     <Form className={styles["form"]} onSubmit={start}>
       <Select
         aria-label="Scenario"
+        aria-describedby={aboutId}
         data-begin="hunts"
         value={chosen.id}
         onValue={(scenario) => change({ scenario })}
         options={scenarios.map(({ id, name, lesson }) => [id, lesson === null ? name : `${lesson}. ${name}`])}
       />
+      <p id={aboutId} className={styles["small"]}>
+        <WithCode text={chosen.summary ?? chosen.about ?? ""} />
+      </p>
       <div className={styles["range"]}>
         {(["from", "to"] as const).map((end) => (
           <label key={end}>

@@ -2,6 +2,7 @@ import { FolderOpen } from "lucide-react";
 import { useEffect, useState } from "react";
 import type { HuntState, KeptHunt } from "../../shared/contract/studio.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
+import { dateText } from "../base/format.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { InputField } from "../base/ui/field.tsx";
@@ -46,7 +47,9 @@ export function HuntOpen({ hunt }: { readonly hunt: HuntState | null }) {
             <li key={each.path}>
               <button type="button" className={styles["failure"]} onClick={() => void open(each.path)}>
                 {each.scenario}
-                <span className={styles["small"]}>{each.name}</span>
+                <span className={styles["small"]}>
+                  {each.startedAt === undefined ? each.name : dateText(each.startedAt)}
+                </span>
               </button>
             </li>
           ))}

@@ -1,4 +1,5 @@
 import type { HuntState, OpenedHunt } from "../../shared/contract/studio.ts";
+import { describeChecks } from "../../shared/text/hunt-checks.ts";
 import { groupedCount, plural } from "../base/format.ts";
 import { TableHead } from "../base/ui/table-head.tsx";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
@@ -28,6 +29,7 @@ export function HuntProgress({ hunt }: { readonly hunt: HuntState }) {
           <HuntGaps opened={hunt.opened} />
         </>
       )}
+      {hunt.status !== "running" && <Checked hunt={hunt} />}
       <RarePaths hunt={hunt} />
     </ScrollPart>
   );
@@ -53,6 +55,33 @@ function describeStatus({ status, error, failures, opened }: HuntState): string 
     default:
       return status satisfies never;
   }
+}
+
+/** What the runs have done, and what they were checked for. */
+function Checked({ hunt: { checked, failures, done } }: { readonly hunt: HuntState }) {
+  if (checked === undefined)
+    return done > 0 && <p className={panel["note"]}>This hunt has not recorded what it checked.</p>;
+  return (
+    <section className={styles["checked"]} aria-label="What was checked">
+      <h4>What was checked</h4>
+      <p className={panel["text"]}>{describeChecks(checked).join(" ")}</p>
+      {checked.expectations.length > 0 && (
+        <>
+          <p className={panel["text"]}>
+            {failures.length === 0
+              ? "In each run, these expectations held:"
+              : "Each run was checked against:"}
+          </p>
+          <ul className={panel["text"]}>
+            {checked.expectations.map((words) => (
+              <li key={words}>{words}</li>
+            ))}
+          </ul>
+        </>
+      )}
+      {failures.length === 0 && <p className={panel["note"]}>Other seeds may still fail.</p>}
+    </section>
+  );
 }
 
 function RarePaths({ hunt }: { readonly hunt: HuntState }) {

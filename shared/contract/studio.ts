@@ -4,6 +4,7 @@
  */
 import { z } from "zod";
 import type { RunVerdict } from "../scenario/run.types.ts";
+import type { HuntChecks } from "../text/hunt-checks.ts";
 import { type ExperimentResults, experimentSchemas, type ExperimentState } from "./experiment.ts";
 import { speedPlanSchema, type SpeedState } from "./speed.ts";
 
@@ -130,6 +131,8 @@ export interface KeptHunt {
   /** The names of its folder and of its scenario. */
   readonly name: string;
   readonly scenario: string;
+  /** In milliseconds since 1970. Absent if the lab has not named the folder. */
+  readonly startedAt?: number;
 }
 
 export interface HuntState {
@@ -142,6 +145,8 @@ export interface HuntState {
   readonly failures: readonly HuntFailure[];
   /** For each rare path, the number of runs that reached it. */
   readonly reached: Readonly<Record<string, number>>;
+  /** Absent before the first runs have ended, and for a hunt on real processes or of an earlier version. */
+  readonly checked?: HuntChecks;
   readonly error: string | null;
   /** Absent for a hunt that this lab runs. */
   readonly opened?: OpenedHunt;

@@ -12,6 +12,8 @@ const unusual = (given: object): Detail =>
   );
 
 function loadOf({ load, planned }: Scenario): ScenarioConditions {
+  // The run records each of them at its time.
+  if (planned?.loads !== undefined) return {};
   if (load === undefined || planned !== undefined || load.replay !== undefined) {
     const requests = (load?.replay ?? planned?.operations ?? []).length;
     return requests === 0 ? {} : { requests };

@@ -16,6 +16,7 @@ import {
   demonstrations,
   everyFile,
   files,
+  firstHunt,
   incidents,
   oldFiles,
   recordedLessons,
@@ -49,8 +50,8 @@ describe("every file", () => {
     },
   );
 
-  it("is a demonstration, a storm or an incident", () => {
-    expect([...demonstrations, ...storms, ...incidents].sort()).toEqual(files);
+  it("is a demonstration, a storm, an incident or the first hunt", () => {
+    expect([...demonstrations, ...storms, ...incidents, firstHunt].sort()).toEqual(files);
   });
 });
 

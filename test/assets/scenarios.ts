@@ -27,6 +27,8 @@ export const demonstrations = files.filter((file) => /^\d/.test(file));
 export const storms = files.filter((file) => file.startsWith("storm-"));
 /** Faults under a load. Each has a test file of its own. */
 export const incidents = ["retry-storm.yaml", "zone-outage.yaml"];
+/** Some of its seeds fail. The window offers it as the first hunt. */
+export const firstHunt = "register-without-write-back.yaml";
 
 /** As written, before durations and short forms are read: a fresh copy each time. */
 export const sourceOf = (file: string) => parse(textOf(file)) as ScenarioSource;

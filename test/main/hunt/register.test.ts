@@ -1,23 +1,23 @@
-/** A hunt with the storm of the register finds the bug of a register whose readers do not write back. */
+/** The hunt that the window offers first finds the bug of a register whose readers do not write back. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { hunt } from "../../../main/hunt/hunt.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
-import { textOf } from "../../assets/scenarios.ts";
+import { firstHunt, textOf } from "../../assets/scenarios.ts";
 import { huntWorkerEntry as workerEntry } from "../../entries.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 
 it("finds a history that is not linearizable, and saves a smaller scenario that write-back cures", async () => {
   const folder = temporaryDir();
   const { failures } = await hunt({
-    text: textOf("storm-register.yaml").replace("{ writeBack: true", "{ writeBack: false"),
-    file: "storm-register.yaml",
-    name: "storm-register",
+    text: textOf(firstHunt),
+    file: firstHunt,
+    name: "first",
     version: "test",
     from: 1,
-    to: 100,
+    to: 1_000,
     shard: { index: 1, of: 1 },
     folder,
     resume: false,
@@ -36,7 +36,7 @@ it("finds a history that is not linearizable, and saves a smaller scenario that 
       ...saved,
       cluster: { ...saved.cluster, settings: { ...saved.cluster.settings, writeBack } },
     };
-    const { results } = simulate({ scenario, seed, version: "test", buggify: true, hasher: null }).verdict;
+    const { results } = simulate({ scenario, seed, version: "test", buggify: false, hasher: null }).verdict;
     return results.find(({ words }) => words.includes("model kv"));
   };
   expect(saved.cluster).toMatchObject({ kind: "register", settings: { writeBack: false } });

@@ -254,9 +254,24 @@ describe("a hunt in a lab", () => {
     stop();
     expect(state).toMatchObject({ status: "over", done: 150 });
     expect(state.failures).toHaveLength(150);
+    expect(state.checked).toMatchObject({
+      runs: 150,
+      expectations: expect.arrayContaining(["no put is made"]),
+    });
     // One push in 100 ms, however long it took; a timer may go off a little early.
     expect(pushes).toBeLessThanOrEqual((performance.now() - startedAt) / 95 + 1);
     expect(state.failures.filter(({ minimised }) => minimised !== null)).toHaveLength(5);
+  });
+
+  it("says what it has checked, also when it is opened again, and has a date", async () => {
+    const startedAt = Date.now();
+    const { checked } = await hunted("played", 20, false);
+    const expectations = ["exactly 1 put succeeds"];
+    expect(checked).toEqual({ runs: 20, operations: 20, expectations, randomFaults: [], fixedFaults: [] });
+    const [kept] = (await lab.call("hunt.list", {})).hunts;
+    expect(kept!.startedAt).toBeGreaterThanOrEqual(startedAt);
+    await lab.call("hunt.open", { path: kept!.path });
+    expect(await hunting()).toMatchObject({ checked, opened: { failures: 0 } });
   });
 
   it("ends when it has more failures than anybody looks at", async () => {

@@ -267,6 +267,7 @@ describe("scenarios in the window", () => {
     await real.showDetail("messages");
     await real.goTo("Hunts");
     await panel("hunts").getByText("A hunt plays one scenario under many seeds").waitFor();
+    await panel("hunts").getByText("register whose readers do not write back").waitFor();
     await page.getByLabel("Scenario").selectOption({ label: "Numbers given out twice" });
     await page.getByLabel("Seeds to").fill("0");
     await page.getByText("The first seed is greater than the last: swap them.").waitFor();
@@ -341,6 +342,10 @@ describe("scenarios in the window", () => {
     await reached.waitFor();
     await button("Cancel the hunt").click();
     await page.getByText(/^The hunt was cancelled\./).waitFor();
+    expect(await page.getByRole("region", { name: "What was checked" }).innerText()).toMatch(
+      /client operations\. Random faults were drawn from: [^]*expectations held:\s+\w/,
+    );
+    expect(await page.getByRole("list", { name: "Saved hunts" }).innerText()).toMatch(/\d{4}, \d\d:\d\d/);
     await button("Hunt").waitFor();
     await expect.poll(() => reached.count()).toBe(1);
   });

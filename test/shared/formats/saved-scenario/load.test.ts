@@ -2,6 +2,8 @@
 import { expect, it } from "vitest";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { detailOf } from "../../../../shared/events/typed.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
+import { standingFaults } from "../../../../shared/trace/faults/in-force.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { requestsIn, savedAndPlayed, stormLab } from "./storm.ts";
 
@@ -57,6 +59,25 @@ it("each request of the load keeps the client that it had", async () => {
   ).toBe("333322222222");
   expect(record.calls).toHaveLength(4 * 3 + 6 + 8 * 2);
   expect(loadsIn(again)).toEqual(loadsIn(seen));
+});
+
+it("the end of all faults is repeated", async () => {
+  const lab = new DrivenLab();
+  await lab.call("cluster.new", { nodes: 4, load: 0 });
+  await lab.call("load.set", { running: true, opsPerSecond: 10, to: "all", client: { timeout: 300 } });
+  await lab.call("node.clock", { node: "node-1", offset: 5_000 });
+  await lab.call("node.kill", { node: "node-1" });
+  await lab.call("disk.fault", { node: "node-2", fault: { kind: "slow", ms: 5 } });
+  await lab.call("node.pause", { node: "node-2" });
+  await lab.call("link.set", { from: "node-3", to: "node-4", settings: { loss: 0.5 } });
+  await lab.call("partition.make", { kind: "halves" });
+  await lab.pass(1_500);
+  await lab.call("faults.end", {});
+  await lab.pass(4_000);
+  const { notes, record } = savedAndPlayed(lab);
+  const again = requestsIn(record.events);
+  expect([notes, standingFaults(EventLog.of(record.events), null)]).toEqual([[], []]);
+  expect([failuresOf(again.slice(0, 10)), failuresOf(again.slice(-15))]).toEqual([10, 0]);
 });
 
 it("a client waits as long in slow motion as it did", async () => {

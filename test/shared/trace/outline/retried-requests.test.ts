@@ -26,6 +26,7 @@ function generated(seed: number) {
     retries: draw.between(1, 3),
     backoff: draw.one(["0ms", "100ms"]),
     retryOn: draw.one(["other-node", "same-node"]),
+    ...(seed === 2 && { budget: 70, deadline: "1200ms" }),
   };
   const played = playedSource(
     {
@@ -176,6 +177,13 @@ it("a story shows an attempt as a success only if its client got the response", 
   });
   expect(outcomes.filter(({ isFalse }) => isFalse)).toEqual([]);
   expect(outcomes.map(({ result }) => result)).toContain("too late");
+});
+
+it("explains that a client has given up because of its budget", () => {
+  const { eventLog, inquiry } = runOf(2);
+  const stopped = eventLog.lab.find((event) => detailOf(event, "client-request").stoppedBy === "budget")!;
+  const { answer } = inquiry.checked(attemptQuestions(inquiry, stopped)[0]!.explain());
+  expect(answer).toContain("because its retry budget was exhausted");
 });
 
 it.each(seeds)("seed %i: a retried request is explained attempt by attempt", (seed) => {
