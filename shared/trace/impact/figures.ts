@@ -164,7 +164,10 @@ export function figuresOf(facts: readonly Fact[], { from, to }: TimeSpan): Figur
     .sort((a, b) => a.at - b.at)
     .at(-1);
   const count = (wanted: AnomalyFact["kind"]) => within.filter(({ kind }) => kind === wanted).length;
-  const failures = failureCourseOf(outcomes, to);
+  const failures = failureCourseOf(
+    outcomes.toSorted((a, b) => a.at - b.at),
+    to,
+  );
   return {
     ...countOf(outcomes),
     ...(outcomes.some(({ attempts }) => attempts !== undefined) && {

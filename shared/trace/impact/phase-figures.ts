@@ -58,16 +58,19 @@ const lateCountOf = (outcomes: readonly ClientOutcome[], { to }: TimeSpan): Late
   failedLater: outcomes.reduce((sum, { isOk, endedAt }) => sum + Number(!isOk && endedAt >= to), 0),
 });
 
-/** `facts` are those of the span. */
-export function tallyOf(facts: readonly Fact[], span: TimeSpan): PhaseTally {
+/** `facts` are those of the span, in the order of time. */
+export function tallyOf(facts: readonly Fact[], { to }: TimeSpan): PhaseTally {
   const outcomes = facts.filter(isOutcome);
-  const failures = withStuck(failureCourseOf(outcomes, span.to), outcomes, span.to);
-  const { requests, failed } = countOf(outcomes);
+  const sums = { requests: outcomes.length, failed: 0, failedLater: 0, attempts: 0 };
+  for (const { isOk, endedAt, attempts = 1 } of outcomes) {
+    sums.attempts += attempts;
+    if (isOk) continue;
+    sums.failed += 1;
+    sums.failedLater += Number(endedAt >= to);
+  }
+  const failures = withStuck(failureCourseOf(outcomes, to), outcomes, to);
   return {
-    requests,
-    failed,
-    ...lateCountOf(outcomes, span),
-    attempts: outcomes.reduce((sum, { attempts = 1 }) => sum + attempts, 0),
+    ...sums,
     ...(failures !== null && { failures }),
     isFailing: failures?.persists === true,
     witness: weakestWitness(outcomes),

@@ -41,23 +41,36 @@ export interface FailureCourse {
   readonly persists: boolean;
 }
 
-/** Null without a failure. A request that outlasts the span is left out, because the next fault may have met it. */
-export function failureCourseOf(all: readonly Outcome[], to: TimeMs): FailureCourse | null {
-  if (all.every(({ isOk }) => isOk)) return null;
-  const outcomes = all.filter(({ endedAt }) => endedAt < to).sort((a, b) => a.at - b.at);
-  let [previous, last] = [-1, -1];
-  for (const [index, { isOk }] of outcomes.entries()) {
-    if (isOk) continue;
-    if (index - previous <= streak) last = index;
-    previous = index;
+/** The last to end, without sorting them all. Of those that end together, the later in the list counts as later. */
+function lastToEnd(outcomes: readonly Outcome[], to: TimeMs): Outcome[] {
+  const last: Outcome[] = [];
+  for (let index = outcomes.length - 1; index >= 0; index--) {
+    const outcome = outcomes[index]!;
+    if (outcome.endedAt >= to || (last.length === streak && outcome.endedAt <= last[0]!.endedAt)) continue;
+    last.splice(last.findLastIndex(({ endedAt }) => endedAt < outcome.endedAt) + 1, 0, outcome);
+    if (last.length > streak) last.shift();
   }
-  const failedIn = (some: readonly Outcome[]): number => some.filter(({ isOk }) => !isOk).length;
-  const later = outcomes.slice(last + 1);
-  return {
-    until: outcomes[last]?.at ?? null,
-    later: { requests: later.length, failed: failedIn(later) },
-    persists: failedIn(outcomes.toSorted((a, b) => a.endedAt - b.endedAt).slice(-streak)) >= persistingMin,
-  };
+  return last;
+}
+
+/**
+ * `outcomes` are in the order of their beginning. Null without a failure. A request that outlasts the span is left out,
+ * because the next fault may have met it.
+ */
+export function failureCourseOf(outcomes: readonly Outcome[], to: TimeMs): FailureCourse | null {
+  if (outcomes.every(({ isOk }) => isOk)) return null;
+  let until: TimeMs | null = null;
+  let [successes, requests, failed] = [0, 0, 0];
+  for (const { at, endedAt, isOk } of outcomes) {
+    if (endedAt >= to) continue;
+    if (isOk || successes >= streak) {
+      requests += 1;
+      failed += Number(!isOk);
+    } else [until, requests, failed] = [at, 0, 0];
+    successes = isOk ? successes + 1 : 0;
+  }
+  const persists = lastToEnd(outcomes, to).filter(({ isOk }) => !isOk).length >= persistingMin;
+  return { until, later: { requests, failed }, persists };
 }
 
 /** A retry that began so shortly before a change may have failed through that change. */
@@ -73,9 +86,9 @@ export function withStuck(
   to: TimeMs,
 ): FailureCourse | null {
   if (course === null || to === Infinity) return course;
-  const stuck = outcomes
-    .filter(({ isOk, endedAt, retriedAt = to }) => !isOk && endedAt >= to && retriedAt < to - retryMs)
-    .sort((a, b) => a.at - b.at);
+  const stuck = outcomes.filter(
+    ({ isOk, endedAt, retriedAt = to }) => !isOk && endedAt >= to && retriedAt < to - retryMs,
+  );
   if (stuck.length < persistingMin) return course;
   const [from, until] = [stuck[0]!.at, Math.max(stuck.at(-1)!.at, course.until ?? -Infinity)];
   const meanwhile = outcomes.filter(({ at }) => from <= at && at <= until);

@@ -81,10 +81,13 @@ export class Facts {
     if (span.from < this.#keptFrom.value) return null;
     const [seconds, known] = [this.#secondsIn(span), this.#listed.get(span)];
     if (known !== undefined && areSame(known.seconds, seconds)) return known.facts;
+    const isWithin = ({ at }: Fact): boolean => span.from <= at && at < span.to;
     const facts: Fact[] = [];
-    for (const second of seconds)
-      for (const fact of this.#factsOf(second))
-        if (span.from <= fact.at && fact.at < span.to) facts.push(fact);
+    for (const [place, second] of seconds.entries()) {
+      const own = this.#factsOf(second);
+      for (const fact of place === 0 || place === seconds.length - 1 ? own.filter(isWithin) : own)
+        facts.push(fact);
+    }
     this.#listed.set(span, { seconds, facts });
     return facts;
   }

@@ -33,8 +33,8 @@ export function withImpacts(
     if (isRowless(change!)) added.push(rowOfChange(change, impact));
     else ofSettings.set(change!.row, impact);
   }
-  const impactOf = ({ id }: OutlineRow): RowImpact | null => {
-    const period = periods.of(id);
+  const impactOf = ({ id, kind }: OutlineRow): RowImpact | null => {
+    const period = kind === "fault" ? periods.of(id) : undefined;
     if (period === undefined) return ofSettings.get(id) ?? null;
     const end = period.to === Infinity ? null : lowerBound(phases, ({ span }) => span.from <= period.to) - 1;
     // It may have begun before the first request. The later turns of a flapping link begin no phase.

@@ -17,7 +17,7 @@ const styles = {
 type StyleName = keyof typeof styles;
 
 const timeWidth = 84;
-const table = { labelWidth: 250, cellWidthMax: 200, cellGap: 10, indent: 18, gap: 24 };
+const table = { labelWidth: 290, cellWidthMax: 200, cellGap: 10, indent: 18, gap: 24 };
 const notePadding = 12;
 
 export interface TableLine {

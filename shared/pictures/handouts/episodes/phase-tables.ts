@@ -10,8 +10,8 @@ import { type Block, Column, type TableLine } from "./column.ts";
 export const phaseTablesTitle = "Requests in each phase";
 
 /** So many fit side by side. */
-const columnsMax = 6;
-const phasesMax = 3 * columnsMax;
+const columnsMax = 5;
+const phasesMax = 4 * columnsMax;
 
 /** Paper cannot unfold. So failures are divided by zone and side, and medians by zone. */
 function linesOf({ label, cells, parts }: PhaseRow, from: number, to: number): TableLine[] {

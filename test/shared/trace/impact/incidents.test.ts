@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { runHistory } from "../../../../shared/kinds/dialects.ts";
-import { columnsOf, planScenario, seedFigures } from "../../../../shared/kinds/experiments.ts";
+import { columnsOf, planScenario, planSession, seedFigures } from "../../../../shared/kinds/experiments.ts";
 import { retriedTiming } from "../../../../shared/report/retried.ts";
 import { sideBySideLines } from "../../../../shared/report/side-by-side/lines.ts";
 import { sideBySide } from "../../../../shared/report/side-by-side/table.ts";
@@ -189,7 +189,7 @@ it.each(
   ]),
 )("%s", (_, check) => check());
 
-it("a spike of the load gets a row, and slow motion before the first request gets no warning", async () => {
+it("a spike of the load gets a row and keeps its phases in a replay, and slow motion before the first request gets no warning", async () => {
   const lab = new DrivenLab("slow");
   await lab.call("cluster.new", { nodes: 3, preset: "lab" });
   await lab.pass(1_000);
@@ -214,6 +214,13 @@ it("a spike of the load gets a row, and slow motion before the first request get
   expect(figure).toBe("not recovered");
   const remarks = conditionRemarks(conditionsIn(eventLog, { from: span.from, to: Infinity }));
   expect([...run.notes, ...remarks].join()).not.toContain("At real speed");
+
+  const { scenario } = finish(planSession({ name: "Spike", source: null, pages: [lab.recorded()] }));
+  const replayed = compared(runFigures(lab.recorded()), finish(seedFigures(scenario, 1)));
+  expect(replayed.match(/^Phase [^(]*/gm)).toEqual(
+    run.names.map((name, place) => `Phase ${place + 1}: ${name} `),
+  );
+  expect(replayed).toMatch(/Phase 4[^]*recovery \| not recovered.* \| not recovered/);
 
   await lab.call("capacity.set", { capacity: null });
   await lab.call("pace.set", { pace: "slow" });
