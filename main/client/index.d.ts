@@ -2408,7 +2408,7 @@ export interface Recovery {
 }
 
 export interface FaultFigures
-  extends Pick<FaultPeriod, "title" | "sides" | "zones">, Pick<FaultSpans, "alongside"> {
+  extends Pick<FaultPeriod, "title" | "sides" | "zones">, Pick<Phases, "alongside"> {
   readonly during: Figures;
 }
 
@@ -2426,7 +2426,8 @@ export interface TimeSpan {
   readonly to: TimeMs;
 }
 
-export interface FaultSpans {
+/** The types of the package have this name. */
+export interface Phases {
   readonly before: TimeSpan;
   readonly during: TimeSpan;
   readonly after: TimeSpan | null;

@@ -31,7 +31,7 @@ export function PhaseRows({ row: { label, cells, parts } }: { readonly row: Phas
       </tr>
       {isOpen &&
         parts.map((part, index) => (
-          <tr key={index} className={styles["part"]}>
+          <tr key={index} className={styles["part"]} data-unfolded>
             <th scope="row">{part.label}</th>
             <Cells cells={part.cells} />
           </tr>

@@ -20,7 +20,8 @@ export interface FaultPeriod extends TimeSpan {
   readonly zones?: Readonly<Record<string, string>>;
 }
 
-export interface FaultSpans {
+/** The types of the package have this name. */
+export interface Phases {
   readonly before: TimeSpan;
   readonly during: TimeSpan;
   readonly after: TimeSpan | null;
@@ -53,7 +54,7 @@ function areOverlapping(a: TimeSpan, b: TimeSpan): boolean {
 }
 
 /** "Before" and "after" reach to where another fault begins or ends, so that neither mixes two conditions. */
-export function spansOf(fault: FaultPeriod, all: readonly FaultPeriod[]): FaultSpans {
+export function spansOf(fault: FaultPeriod, all: readonly FaultPeriod[]): Phases {
   const { from, to } = fault;
   const alongside = new Set<string>();
   let [first, last] = [from - asideMsMax, to + asideMsMax];

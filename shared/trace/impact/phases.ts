@@ -18,7 +18,7 @@ const settingKinds = ["load", "client", "capacity", "speed", "zone-latency", "me
 export type SettingKind = (typeof settingKinds)[number];
 
 /** What somebody can change apart from faults, each in a few words: "load 30/s", "no capacity limit". */
-export type Settings = { readonly [Kind in SettingKind]?: string };
+type Settings = { readonly [Kind in SettingKind]?: string };
 
 export type ChangeKind = "fault" | "fault-end" | "load-stop" | "capacity-off" | SettingKind;
 

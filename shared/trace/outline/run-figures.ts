@@ -2,12 +2,12 @@
 import type { RecordedEvent } from "../../events/event.ts";
 import { oncePer } from "../../memoise.ts";
 import { type Figures, figuresOf } from "../impact/figures.ts";
-import { type FaultPeriod, type FaultSpans, outagesOf, spansOf } from "../impact/fault-spans.ts";
+import { type FaultPeriod, type Phases, outagesOf, spansOf } from "../impact/fault-spans.ts";
 import type { Phase } from "../impact/phases.ts";
 import { type Recovery, recoveryOf } from "../impact/recovery.ts";
 import { OutlineFold } from "./fold.ts";
 
-interface FaultFigures extends Pick<FaultPeriod, "title" | "sides" | "zones">, Pick<FaultSpans, "alongside"> {
+interface FaultFigures extends Pick<FaultPeriod, "title" | "sides" | "zones">, Pick<Phases, "alongside"> {
   readonly during: Figures;
 }
 
