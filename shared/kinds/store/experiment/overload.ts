@@ -30,6 +30,7 @@ import { clientsOf } from "../../../scenario/planned-loads.ts";
 import type { Action, Plan, Scenario } from "../../../scenario/schema.ts";
 import { withFaults } from "./faults.ts";
 import { isOfLoad } from "./redrawn-load.ts";
+import { duration } from "../../../text/time.ts";
 
 const { timeout, retries, backoff, retryOn, budget, deadline, idempotent } = retryPolicySchema.shape;
 const { rate, queue } = capacitySchema.shape;
@@ -147,9 +148,34 @@ export function overloadLabels({ client = {}, capacity = {} }: OverloadChange): 
   return [...ofClient, ...named(capacity.rate, describeRate), ...named(capacity.queue, describeQueue)];
 }
 
+/** A capacity that does not hold for all requests says when it does. */
+function describeCapacities({ cluster, steps, planned }: Scenario): string[] {
+  const firstAt = planned!.operations.reduce((first, { at }) => Math.min(first, at), Infinity);
+  let reached = 0;
+  const ofSteps = steps.map(({ at, after = 0, do: actions }) => {
+    reached = Math.max(at ?? 0, reached + after);
+    return { at: reached, actions };
+  });
+  const changes = [...ofSteps, ...planned!.faults.map(({ at, do: action }) => ({ at, actions: [action] }))]
+    .sort((a, b) => a.at - b.at)
+    .flatMap((each) =>
+      each.actions
+        .filter(({ name }) => name === "capacity")
+        .map((action) => ({
+          capacity: limitIn(action)[0],
+          time: each.at <= firstAt ? null : duration(each.at),
+        })),
+    );
+  return [{ capacity: cluster.capacity, time: null }, ...changes].flatMap(({ capacity, time }, index) => {
+    const until = changes[index]?.time;
+    if (capacity === undefined || until === null) return [];
+    return describeCapacity(capacity) + (time ? ` from ${time}` : "") + (until ? ` until ${until}` : "");
+  });
+}
+
 export const overloadConditions = (scenario: Scenario): string[] => [
   ...new Set(clientsOf(scenario.planned).map(describeClient)),
-  ...new Set(capacitiesOf(scenario).map(describeCapacity)),
+  ...new Set(describeCapacities(scenario)),
 ];
 
 /** It changes nothing but the budget. */

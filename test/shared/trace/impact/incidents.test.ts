@@ -189,6 +189,22 @@ it.each(
   ]),
 )("%s", (_, check) => check());
 
+it.each([
+  ["", "[{ at: 25s, do: { capacity: { rate: 2 } } }]", [" from 25 s"]],
+  [
+    ", capacity: { rate: 2 }",
+    "[{ at: 4s, do: { note: a } }, { after: 2s, do: { capacity: off } }]",
+    [" until 6 s"],
+  ],
+  [", capacity: { rate: 9 }", "[{ do: { capacity: { rate: 2 } } }]", [""]],
+])("the heading of an experiment says when a capacity applied: case %#", (capacity, steps, times) => {
+  const text = `${head}\ncluster: { nodes: 3${capacity} }\nload: { for: 30s, rate: 2 }\nsteps: ${steps}`;
+  const { conditions } = finish(planScenario(parseScenario(text, "capacity"))).plan;
+  expect(conditions.filter((each) => each.startsWith("capacity"))).toEqual(
+    times.map((time) => `capacity 2 requests/s per node, queue of 2,000${time}`),
+  );
+});
+
 it("a spike of the load gets a row and keeps its phases in a replay, and slow motion before the first request gets no warning", async () => {
   const lab = new DrivenLab("slow");
   await lab.call("cluster.new", { nodes: 3, preset: "lab" });
