@@ -20,6 +20,7 @@ it("holds, and all requests still fail 40 s after the pause", () => {
 
 it.each([
   ["client.retries=0", true],
+  ["client=budget", true],
   ["capacity.queue=10", true],
   ["client.backoff=200ms", false],
 ])("with %s, it recovers: %s", (setting, isRecovered) => {

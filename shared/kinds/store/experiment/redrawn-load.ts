@@ -3,7 +3,8 @@
  *
  * A scenario's `load` is drawn as in any run. A recorded load has only its requests. They keep their times and get new
  * nodes. For another rate, requests are sampled from them, which keeps the keys and the mix of operations. These come at
- * even intervals, as those of the lab do, whenever the load was running.
+ * even intervals, as those of the lab do, whenever the load was running. If the load had several rates, the highest
+ * becomes the new one, and the others keep their proportion. So a spike stays a spike, and the phases stay the same.
  */
 import { type Draw, drawFrom } from "../../../draw.ts";
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
@@ -60,13 +61,22 @@ function membersOf({ cluster, steps, planned }: Scenario): (at: TimeMs) => NodeI
   };
 }
 
+export const highestRateOf = (loads: Plan["loads"] = []): number =>
+  Math.max(0, ...loads.map(({ rate }) => rate));
+
+function scaled(loads: Plan["loads"], highest: number | undefined): Plan["loads"] {
+  if (highest === undefined) return loads;
+  const before = highestRateOf(loads) || 1;
+  return loads?.map((load) => ({ ...load, rate: Number(((load.rate * highest) / before).toPrecision(6)) }));
+}
+
 /** The times in which the load ran, each with its requests. */
-function periodsOf({ loads }: Plan, requests: readonly Operation[]) {
+function periodsOf(loads: Plan["loads"], requests: readonly Operation[], onlyRate: number) {
   const lastAt = requests.at(-1)!.at;
-  return (loads ?? [{ at: requests[0]!.at, rate: 1 }]).flatMap(({ at: from, rate }, index) => {
+  return (loads ?? [{ at: requests[0]!.at, rate: onlyRate }]).flatMap(({ at: from, rate }, index) => {
     const to = loads?.[index + 1]?.at ?? lastAt;
     const own = requests.filter(({ at }) => from <= at && at <= to);
-    return rate > 0 && own.length > 0 ? { from, to, own } : [];
+    return rate > 0 && own.length > 0 ? { from, to, rate, own } : [];
   });
 }
 
@@ -77,9 +87,9 @@ function sampled(
   draw: Draw,
 ): Operation[] {
   const strategies = new Strategies(cluster.replication?.conflicts ?? {});
-  const periods = periodsOf(planned!, requests).map((each) => ({
+  const periods = periodsOf(scaled(planned!.loads, rate), requests, rate).map((each) => ({
     ...each,
-    length: Math.floor(((each.to - each.from) * rate) / 1_000),
+    length: Math.floor(((each.to - each.from) * each.rate) / 1_000),
   }));
   assertFewEnough(
     periods.reduce((sum, { length }) => sum + length, 0),
@@ -91,9 +101,9 @@ function sampled(
     action.name === "put" && ["siblings", "last-write-wins"].includes(strategies.of(action.value.key as Key))
       ? { ...action, value: { ...action.value, value: `${action.value.value} #${++writes}` } }
       : action;
-  return periods.flatMap(({ from, own, length }) =>
+  return periods.flatMap(({ from, own, length, rate: perSecond }) =>
     Array.from({ length }, (_, index) => ({
-      at: Math.round(from + ((index + 0.5) * 1_000) / rate),
+      at: Math.round(from + ((index + 0.5) * 1_000) / perSecond),
       client: "load",
       do: unique(draw.one(own).do as DataAction),
     })),
@@ -120,8 +130,6 @@ export function withNewLoad(scenario: Scenario, source: LoadSource, rate: number
   const others = before.filter((each) => !isOfLoad(each));
   const operations = independent([...drawnAnew(scenario, source, rate), ...others], () => {});
   assertFewEnough(operations.length, fewer);
-  const changes = loads?.map(({ to: _to, ...load }) =>
-    load.rate === 0 ? load : { ...load, rate: rate ?? load.rate },
-  );
+  const changes = scaled(loads, rate)?.map(({ to: _to, ...load }) => load);
   return { ...scenario, planned: { ...planned, operations, ...(changes && { loads: changes }) } };
 }

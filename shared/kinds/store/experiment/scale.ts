@@ -5,7 +5,7 @@ import { counted } from "../../../text/phrases.ts";
 import { quorumOf } from "../scenario/quorum.ts";
 import { nodeProblems, withNodes } from "./nodes.ts";
 import type { Planned } from "./plan.ts";
-import { isOfLoad, rateProblem, withNewLoad } from "./redrawn-load.ts";
+import { highestRateOf, isOfLoad, rateProblem, withNewLoad } from "./redrawn-load.ts";
 
 export const scaleFields = {
   nodes: z.int().min(1).max(64).optional(),
@@ -39,6 +39,6 @@ export function scaleLabels({ cluster }: Scenario, { nodes, load }: ScaleChange)
 
 /** One more node, and half of the highest rate. */
 export function scaleWishes({ scenario: { cluster, planned }, load }: Planned): string[] {
-  const rate = load?.drawn?.rate ?? Math.max(0, ...(planned!.loads ?? []).map((each) => each.rate));
+  const rate = load?.drawn?.rate ?? highestRateOf(planned!.loads);
   return [`nodes=${cluster.nodes.length + 1}`, ...(rate > 0 ? [`load.rate=${rate / 2}`] : [])];
 }

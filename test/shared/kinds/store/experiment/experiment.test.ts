@@ -56,6 +56,11 @@ describe("the client and the capacity", () => {
     expect(labels).toEqual(
       expect.arrayContaining(["backoff from 200 ms", "deadline 2 s", "no idempotency keys"]),
     );
+    const loop = planOf(
+      "load: { for: 1s, client: { timeout: 1s, retries: 3, backoff: 50ms } }",
+      "nodes: 3, capacity: { rate: 20 }",
+    );
+    expect(offerOf(loop).offered[1]).toEqual({ change: "client=budget", label: "retry budget" });
     expect(offerOf(planOf(light)).offered.slice(-2)).toEqual([
       { change: "client=driver", label: "retry loop" },
       { change: "client=budget", label: "retry budget" },
@@ -102,20 +107,6 @@ describe("the client and the capacity", () => {
     ["capacity.rate=5,capacity.queue=2001", "at most 2"],
   ])("refuse %s", (setting, words) => {
     expect(() => columnOf(planOf(light), setting)).toThrow(words);
-  });
-
-  it("end a retry storm with a budget, which the retry loop does not", () => {
-    const planned = planOf(
-      `load: { for: 26s, rate: 30, keys: 50, client: { timeout: 1s, retries: 3, backoff: 50ms } }
-steps: [{ at: 1s, do: [{ pause: node-4 }, { pause: node-5 }] }, { at: 9s, do: [{ resume: node-4 }, { resume: node-5 }] }]`,
-      "nodes: 5, capacity: { rate: 10 }",
-    );
-    expect(offerOf(planned).offered[1]).toEqual({ change: "client=budget", label: "retry budget" });
-    const lateOutcomes = columnsOf(planned, ["client=budget"]).map(({ scenario }) => {
-      const late = callsOf(scenario).filter(({ invokedAt }) => invokedAt > 24_000);
-      return new Set(late.map(({ outcome }) => outcome === "ok"));
-    });
-    expect(lateOutcomes).toEqual([new Set([false]), new Set([true])]);
   });
 
   it("of a lab session are played again, with each request once", async () => {

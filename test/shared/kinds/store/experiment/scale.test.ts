@@ -127,11 +127,15 @@ it.each([
   expect(() => columnsOf(planOf(text), [setting])).toThrow(reason);
 });
 
-it("draws a recorded load anew, in the times in which it ran", async () => {
+it("draws a recorded load anew, in the times in which it ran, and scales all its rates", async () => {
   const lab = new DrivenLab();
   await lab.call("cluster.new", { nodes: 3, load: 0 });
-  for (const running of [true, false, true]) {
-    await lab.call("load.set", { running, opsPerSecond: 20, to: "all", client: { retries: 1 } });
+  for (const [running, opsPerSecond] of [
+    [true, 10],
+    [false, 10],
+    [true, 20],
+  ] as const) {
+    await lab.call("load.set", { running, opsPerSecond, to: "all", client: { retries: 1 } });
     await lab.pass(2_010);
   }
   await lab.call("load.set", { running: false });
@@ -148,8 +152,8 @@ it("draws a recorded load anew, in the times in which it ran", async () => {
   const [start, stop, again] = before.planned!.loads!.map(({ at }) => at);
   const countIn = (from = 0, to = Infinity) =>
     requestsOf(faster).filter(({ at, once }) => !once && from <= at && at < to).length;
-  expect([countIn(start, stop), countIn(stop, again), countIn(again)]).toEqual([100, 0, 100]);
-  expect(faster.planned!.loads!.map(({ rate }) => rate)).toEqual([50, 0, 50, 0]);
+  expect([countIn(start, stop), countIn(stop, again), countIn(again)]).toEqual([50, 0, 100]);
+  expect(faster.planned!.loads!.map(({ rate }) => rate)).toEqual([25, 0, 50, 0]);
   const values = requestsOf(faster).flatMap((request) => ("value" in request ? request.value : []));
   expect(new Set(values).size).toBe(values.length);
   for (const scenario of [before, wider, faster])
