@@ -21,8 +21,8 @@ function keyed({ phases }: RunFigures): { key: string; place: number; phase: Mea
     .map((phase, place) => {
       const faults = phase.faults.join();
       if (faults !== latest) [earlier, latest] = [latest, faults];
-      // An experiment replays a recording at real speed.
-      const settings = Object.keys(phase.changed).filter((kind) => kind !== "speed");
+      // An experiment replays a recording at real speed, and a setting may give all its loads one client.
+      const settings = Object.keys(phase.changed).filter((kind) => kind !== "speed" && kind !== "client");
       const name = JSON.stringify([faults, faults === "" ? earlier : "", settings]);
       turns.set(name, (turns.get(name) ?? 0) + 1);
       return { key: `${turns.get(name)} ${name}`, place, phase };

@@ -250,6 +250,7 @@ async function endTheStorm(axe: Axe): Promise<void> {
   const { page, running } = real;
   const form = page.getByRole("dialog");
   await openFromLoadMenu(page, "Custom…");
+  await form.getByText("Capacity is charged only where a request enters").waitFor();
   await typeOver(form.getByLabel("Timeout"), "soon");
   await form.getByText(/soon/).waitFor();
   expect(await form.getByRole("button", { name: "Start the load" }).isDisabled()).toBe(true);

@@ -83,9 +83,11 @@ function changedClient(before: RetryPolicy | undefined, change: ClientChange): R
 
 function withClient(scenario: Scenario, change: OverloadChange["client"]): Scenario {
   if (change === undefined) return scenario;
+  const hasClient = clientsOf(scenario.planned).length > 0;
+  // If the load had a configured client at some time, the times with the simple one stay as they were.
   const changed = <Part extends Pick<Plan, "client">>({ client: before, ...others }: Part) => ({
     ...others,
-    ...withoutAbsent({ client: changedClient(before, change) }),
+    ...((before !== undefined || !hasClient) && withoutAbsent({ client: changedClient(before, change) })),
   });
   const { loads, ...plan } = scenario.planned!;
   // The plan's own client sends only what comes before the first of its loads.

@@ -8,7 +8,8 @@ import {
   planSession,
 } from "../../../../../shared/kinds/experiments.ts";
 import { offerOf } from "../../../../../shared/kinds/store/experiment/columns.ts";
-import { played } from "../../../../../shared/kinds/store/experiment/play.ts";
+import { played, seedFigures } from "../../../../../shared/kinds/store/experiment/play.ts";
+import { matchPhases } from "../../../../../shared/report/side-by-side/matching.ts";
 import { parseScenario } from "../../../../../shared/scenario/parse.ts";
 import type { DataAction, Scenario } from "../../../../../shared/scenario/schema.ts";
 import { finish } from "../../../../../shared/work.ts";
@@ -160,4 +161,19 @@ it("draws a recorded load anew, in the times in which it ran, and scales all its
     expect(requestsOf(scenario).filter(({ once }) => once)).toMatchObject([{ node: "node-2", key: "cart" }]);
   const { client, loads } = columnOf(planned, "client.retries=5").planned!;
   expect([client, ...loads!.map((load) => load.client?.retries)]).toEqual([undefined, 5, 5, 5, 5]);
+});
+
+it("has the same phases in each column when the load has changed its rate and its client", async () => {
+  const lab = new DrivenLab();
+  await lab.call("cluster.new", { nodes: 3, load: 4 });
+  await lab.pass(1_000);
+  await lab.call("load.set", { running: true, opsPerSecond: 10, to: "all", client: { retries: 1 } });
+  await lab.pass(1_000);
+  await lab.call("node.kill", { node: "node-3" });
+  await lab.pass(1_000);
+  const planned = finish(planSession({ name: "mine", source: null, pages: [lab.recorded()] }));
+  const columns = columnsOf(planned, ["client=budget", "client=simple", "load.rate=5,nodes=4"]);
+  expect(columns[1]!.scenario.planned!.loads!.map(({ client }) => client?.budget)).toEqual([undefined, 500]);
+  const matched = matchPhases(columns.map(({ scenario }) => [finish(seedFigures(scenario, 1))]));
+  expect(matched.map((phase) => phase.flat().length)).toEqual([4, 4, 4]);
 });
