@@ -75,9 +75,20 @@ function rowsOf(focus: Focus, faults: readonly TimedFault[]): Row[] {
   });
 }
 
+/** Jepsen's plain nemesis calls every fault "start", and its value says what it is. */
+const withoutStart = (name: string): string => name.replace(/^start (?=\[)/, "");
+
 const faultRows = ({ name, from, to, fromMs, toMs }: TimedFault): Row[] => [
-  { position: from, ms: fromMs, step: { kind: "fault", lane: null, text: `A fault begins: ${name}` } },
-  { position: to, ms: toMs, step: { kind: "fault", lane: null, text: `A fault ends: ${name}` } },
+  {
+    position: from,
+    ms: fromMs,
+    step: { kind: "fault", lane: null, text: `A fault begins: ${withoutStart(name)}` },
+  },
+  {
+    position: to,
+    ms: toMs,
+    step: { kind: "fault", lane: null, text: `A fault ends: ${withoutStart(name)}` },
+  },
 ];
 
 /** One row, or the call and the return if other rows lie between them. */

@@ -10,7 +10,7 @@ import { asRecorded } from "../answers/errors.ts";
 import { type Pace, placeOf, shortened } from "../models/model.ts";
 import { foundBy, writtenBy } from "../models/register.ts";
 import type { Operation, Refutation } from "../types.ts";
-import { canonical, inShort, type Value } from "../value.ts";
+import { canonical, inShort, isList, type Value } from "../value.ts";
 import { type Call, sweep } from "./call.ts";
 import type { Problem } from "./decide.ts";
 
@@ -61,7 +61,7 @@ export function staleReadIn({ calls, compiled }: Problem, object: string, pace: 
     if (found === null) return null;
     const source = kind === "mismatch" ? sources.ofAnyBut(found) : sources.of(found);
     if (source === undefined && kind !== "mismatch" && found !== compiled.initial)
-      return unwritten(call.operation, object);
+      return concurrent(call.operation, sources, object) ?? unwritten(call.operation, object);
     const newer = newestBefore[index];
     if (newer === undefined || (source !== undefined && source.returned >= newer.invoked)) return null;
     return kind === "mismatch"
@@ -72,6 +72,23 @@ export function staleReadIn({ calls, compiled }: Problem, object: string, pace: 
 
 /** Long values often differ only at their ends. */
 const named = (value: Value) => (value === null ? "nothing" : shortened(canonical(value)));
+
+/** A store with siblings answers with a list of values, each of which was written. */
+function concurrent(saw: Operation, sources: Sources, object: string): Refutation | null {
+  const values = foundBy(saw)!;
+  if (!isList(values) || values.length < 2 || values.some((each) => !sources.of(canonical(each))))
+    return null;
+  const found = `found ${values.length === 2 ? "two" : values.length} concurrent values`;
+  return {
+    ...unwritten(saw, object),
+    summary: `Not linearizable: a ${asRecorded(saw).f} ${found} in ${object}, ${inShort(values)}.`,
+    why: [
+      asSentence(did(saw)),
+      "Each of them was written, but a linearizable key holds only one value at a time.",
+    ],
+    blame: blamed(saw, `${found}, ${named(values)}`),
+  };
+}
 
 function unwritten(saw: Operation, object: string): Refutation {
   const { f, key, id } = asRecorded(saw);
