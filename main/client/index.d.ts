@@ -460,6 +460,8 @@ export type CommandName =
   | "annotations.get"
   | "answers.lose"
   | "capacity.set"
+  | "check.cancel"
+  | "check.run"
   | "clients.locate"
   | "cluster.cancelJoin"
   | "cluster.delete"
@@ -757,6 +759,8 @@ export type CommandParams = {
   };
   /** Limits the client requests that each node of the store admits a second. Null removes the limit, and rejects the queued requests. */
   "capacity.set": { capacity: { rate: number; queue?: number | undefined } | null };
+  "check.cancel": Record<string, never>;
+  "check.run": { leaveByHand?: boolean | undefined };
   /**
    * For real servers: programs outside the lab that dial an advertised address share the faults of this node's links.
    * With null, no fault reaches them.
@@ -1336,6 +1340,7 @@ export interface CommandResults
     Record<NodeCommand, Record<string, never>>,
     AlgorithmResults,
     AnnotationResults,
+    CheckResults,
     HandResults,
     SnapshotResults,
     SqlResults,
@@ -2049,6 +2054,55 @@ export type Lanes = {
 
 export type Folds = { idle: boolean | null; chains: boolean };
 
+export interface CheckResults {
+  /** Null if the check was cancelled. */
+  "check.run": { result: CheckResult | null };
+  "check.cancel": Record<string, never>;
+}
+
+export type CheckResult = {
+  verdict: "holds" | "unknown" | "violated";
+  requests: number;
+  failed: number;
+  stillFailing?: Flat<{ requests: number; failed: number } & {}>;
+  findings: readonly Flat<
+    {
+      about: "deletes" | "history" | "reads" | "replicas" | "siblings" | "values" | "writes";
+      verdict: "allowed" | "holds" | "unknown" | "violated";
+      examined: number;
+      found: number;
+      events: readonly number[];
+    } & {
+      cause?: "disks" | "hints" | "last-write-wins" | "local reads" | "quorums" | "tombstones";
+      model?: string;
+      summary?: string;
+      place?: Flat<{ from: number; to: number } & { key?: string; isStrong?: true }>;
+    }
+  >[];
+  unchecked: readonly Flat<
+    {
+      reason: "earlier writes" | "strategy" | "tombstones" | "too many requests" | "unrecorded writes";
+      keys: readonly string[];
+      count: number;
+    } & {}
+  >[];
+  obstacles: readonly Flat<
+    {
+      reason:
+        | "disturbed"
+        | "down"
+        | "gap"
+        | "joined"
+        | "no checker"
+        | "no evidence"
+        | "too long"
+        | "unread"
+        | "unsettled";
+    } & { node?: string; message?: string }
+  >[];
+  hasQuorumKeys?: true;
+};
+
 export interface HandResults {
   "hand.set": StillWaiting;
   "hand.deliver": StillWaiting;
@@ -2595,6 +2649,8 @@ export type LabState = {
               | "annotations.get"
               | "answers.lose"
               | "capacity.set"
+              | "check.cancel"
+              | "check.run"
               | "clients.locate"
               | "cluster.cancelJoin"
               | "cluster.delete"
@@ -2793,6 +2849,7 @@ export type LabState = {
   readonly isSimulated?: true;
   readonly byHand?: HandState | null;
   readonly continuing?: Continuing;
+  readonly checking?: CheckProgress;
   readonly program?: ProgramState;
   readonly system?: SystemState;
   readonly joined?: {
@@ -2815,6 +2872,8 @@ export type LabState = {
           | "annotations.get"
           | "answers.lose"
           | "capacity.set"
+          | "check.cancel"
+          | "check.run"
           | "clients.locate"
           | "cluster.cancelJoin"
           | "cluster.delete"
@@ -3282,6 +3341,13 @@ export interface WatchedFile {
 export interface Continuing {
   readonly step: number;
   readonly of: number;
+}
+
+export interface CheckProgress {
+  readonly step: "ending faults" | "settling" | "reading" | "comparing" | "judging";
+  /** While reading and judging: so many of `total` keys are done. */
+  readonly done?: number;
+  readonly total?: number;
 }
 
 /** What the lab knows of a running cluster of programs. The counts are exact, also when the recording is limited. */

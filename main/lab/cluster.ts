@@ -10,6 +10,7 @@ import type { LabState, NodeState } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { type LoadTargets, type Pace, restingLink } from "../../shared/contract/state.ts";
 import { asNodeId } from "../../shared/ids.ts";
+import { SessionCheck } from "../../shared/lab/check/session-check.ts";
 import type { LabCluster } from "../../shared/lab/cluster.ts";
 import type { Hand } from "../../shared/lab/hand/hand.ts";
 import { type Job, runJob } from "../../shared/lab/hand/job.ts";
@@ -87,6 +88,7 @@ export class Cluster implements LabCluster {
   readonly zones: Zones;
   readonly hand: Hand | null;
   readonly workload: HostedWorkload | undefined;
+  readonly check: SessionCheck;
   readonly undo = new UndoStack();
   readonly #pacer: Pacer;
   /** Shows a message to the people who watch the lab. */
@@ -198,6 +200,14 @@ export class Cluster implements LabCluster {
       },
       onChange: options.onChange,
     });
+    this.check = new SessionCheck(this, {
+      isJoined: this.isJoined,
+      now,
+      sleep: (ms) => wait(ms),
+      isReady: () => this.#isSteady(),
+      eventsAfter: (id, limit) => this.#eventsAfter(id, limit),
+      onChange: options.onChange,
+    });
   }
 
   get isReady(): boolean {
@@ -258,6 +268,7 @@ export class Cluster implements LabCluster {
       ...(this.tempo.capacity !== null && { capacity: this.tempo.capacity }),
       ...(this.hand !== null && { byHand: this.hand.state }),
       session: this.recorder.file.info(),
+      ...this.check.state,
       ...this.undo.describe(),
       ...this.workload?.state,
       ...(source.role === "finder" && {
@@ -340,6 +351,19 @@ export class Cluster implements LabCluster {
     if (this.recorder.file.trouble === null) this.#contexts.expectReached(context);
   }
 
+  /** A real server may run and still not serve, as while it has no leader. */
+  async #isSteady(): Promise<boolean> {
+    const asked = this.supervisor.all().map(async ({ id }) => (await this.backend.readinessOf?.(id)) ?? true);
+    return (await Promise.all(asked)).every((ready) => ready === true) && this.isReady;
+  }
+
+  async #eventsAfter(id: number, limit: number): Promise<readonly RecordedEvent[]> {
+    if (this.recorder.file.last < id + limit) await this.recordAll();
+    const { file } = this.recorder;
+    if (file.trouble !== null) throw new LabError("refused", file.trouble);
+    return file.page(id, limit);
+  }
+
   async #untilReady(): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
     const cancel = afterAwake(this.#options.readyMs ?? usualReadyMs, resolve);
@@ -359,6 +383,7 @@ export class Cluster implements LabCluster {
     if (this.#beat !== null) clearInterval(this.#beat);
     this.#beat = null;
     this.#ignoreStandstills?.();
+    this.check.close();
     this.tempo.close();
     this.hand?.cancel();
     if (this.hand?.isOn === true) this.recorder.lab("closing", {});

@@ -27,6 +27,8 @@ function loadEntries(): MenuEntry[] {
     { heading: "Operations a second" },
     ...loadRates.map((rate) => commandItem(`load.rate.${rate}`, state, undefined, String(rate))),
     ...(isSupported({ needs: ["ring"] }, state) ? overloadEntries(state) : []),
+    "separator",
+    commandItem("check.run", state),
   ];
 }
 

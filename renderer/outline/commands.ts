@@ -10,6 +10,7 @@ import { currentOutline } from "../base/session/use-outline.ts";
 import { type LabStore, selectedEvent } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { askQuestion, inquiryOf, showSteps } from "../causes/asking.ts";
+import { checkCommands } from "./check.ts";
 import { findRow } from "./lines.ts";
 
 function showOutline({ openInspector, select }: LabStore): void {
@@ -38,6 +39,7 @@ function explain(state: LabStore): void {
 }
 
 export const outlineCommands: readonly WindowCommand[] = [
+  ...checkCommands,
   {
     id: "show.outline",
     title: "Show what happened",

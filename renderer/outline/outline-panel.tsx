@@ -11,6 +11,7 @@ import { showEpisode, usePageEpisodes } from "../base/session/page-episodes.ts";
 import { useOutline } from "../base/session/use-outline.ts";
 import { useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
+import { CheckControl } from "./check-view.tsx";
 import { findRow, rowsAmong, type Unfolding } from "./lines.ts";
 import { OutlineTree } from "./outline-tree.tsx";
 import styles from "./outline.module.css";
@@ -80,6 +81,7 @@ export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
           {plural(unlisted, "more row is", "more rows are")} not shown
         </div>
       )}
+      <CheckControl isQuiet={isBrief || steps !== null} />
       <div aria-live="polite">
         <Aloud>{spoken(rows)}</Aloud>
       </div>

@@ -13,6 +13,7 @@ import { labStore, selectedEvent, selectedId, useLab } from "../base/store.ts";
 import { chooseSubject, showRow } from "../base/subject.ts";
 import { WholeNames } from "../base/ui/whole-names.tsx";
 import { filters, findRow, type Line, lineAt, linesOf, type Unfolding } from "./lines.ts";
+import { CheckDetails } from "./check-view.tsx";
 import styles from "./outline.module.css";
 import { RowDetails, RowExplanation } from "./row-details.tsx";
 import { useScrolling } from "./use-scrolling.ts";
@@ -163,7 +164,13 @@ export function OutlineTree({ rows, steps, unfolding, setUnfolding, isBrief }: P
             ) : (
               <div className={styles["earlier"]}>{plural(line.earlier, "earlier row")}…</div>
             )}
-            {"row" in line && line.id === (chosen ?? answered) && !isBrief && <Details row={line.row} />}
+            {"row" in line &&
+              line.id === (chosen ?? answered) &&
+              (line.row.check !== undefined ? (
+                <CheckDetails row={line.row} result={line.row.check} />
+              ) : (
+                !isBrief && <Details row={line.row} />
+              ))}
           </div>
         ))}
       </div>
@@ -200,8 +207,13 @@ const RowHead = memo(({ row, hasDetails, number }: HeadProps) => {
         {outcome !== undefined && (
           <span
             className={styles["outcome"]}
-            data-long={outcome.length > besideTitleMax}
-            data-failed={(cost !== null && impact!.isBad) || filters.failed(row) || rows.some(filters.failed)}
+            data-long={outcome.length > besideTitleMax && row.check === undefined}
+            data-failed={
+              row.check?.verdict === "violated" ||
+              (cost !== null && impact!.isBad) ||
+              filters.failed(row) ||
+              rows.some(filters.failed)
+            }
           >
             <WholeNames text={withBriefValues(outcome)} />
           </span>

@@ -49,6 +49,7 @@ interface PendingCall {
 
 /** They start or end processes, or write many keys, and the host tells of each while they last. */
 const lasting: readonly CommandName[] = [
+  "check.run",
   "cluster.new",
   "cluster.join",
   "cluster.resume",

@@ -15,6 +15,7 @@ import type { Feature } from "../node/features.ts";
 import { consistency, requestToken } from "../scenario/schema/terms.ts";
 import type { RecordedEvent } from "../events/event.ts";
 import { type AlgorithmResults, algorithmSchemas, sourceSchema } from "./algorithm.ts";
+import { type CheckProgress, type CheckResults, checkSchemas } from "./check.ts";
 import type { SentError } from "./errors.ts";
 import { type AnnotationResults, annotationSchemas } from "./annotations.ts";
 import { type Continuing, type HandResults, handSchemas, type HandState } from "./hand.ts";
@@ -440,6 +441,7 @@ export const commandSchemas = {
   "events.outline": z.object({ session: z.string(), since: z.number().int().min(0).optional() }),
   ...algorithmSchemas,
   ...annotationSchemas,
+  ...checkSchemas,
   ...handSchemas,
   ...raftSchemas,
   ...snapshotSchemas,
@@ -504,6 +506,7 @@ export interface CommandResults
     Record<NodeCommand, Record<string, never>>,
     AlgorithmResults,
     AnnotationResults,
+    CheckResults,
     HandResults,
     SnapshotResults,
     SqlResults,
@@ -707,6 +710,8 @@ export type LabState = z.infer<typeof labStateSchema> & {
   readonly byHand?: HandState | null;
   /** Present while `hand.continue` repeats steps on a new cluster. */
   readonly continuing?: Continuing;
+  /** Present while `check.run` is in progress. */
+  readonly checking?: CheckProgress;
   /** Present when the nodes are a user's program. */
   readonly program?: ProgramState;
   /** Present when the nodes are real servers. */

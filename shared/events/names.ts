@@ -20,6 +20,7 @@ import {
   type Written,
   type WrittenDetails,
 } from "./schema.ts";
+import { checkResult } from "./checked.ts";
 import { finding } from "./finding.ts";
 
 const memberStatuses = ["alive", "suspect", "dead", "left"] as const;
@@ -652,6 +653,8 @@ export const labEvents = {
     /** See ../explain/stored.ts. */
     explanation: optional(json),
   },
+  /** The lab has checked its live session. `result` is the same that `check.run` returns. */
+  checked: { result: checkResult },
   /** A note of a person or a scenario. */
   note: { text },
 };
@@ -664,6 +667,7 @@ export const labNotes = [
   "client-times",
   "demonstration",
   "end-faults",
+  "checked",
   "load-skipped",
   "waiting",
   "waiting-ended",

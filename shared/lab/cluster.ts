@@ -4,6 +4,7 @@
  */
 import type { LabEvents } from "../contract/contract.ts";
 import type { LiveDiskFault } from "../contract/storage.ts";
+import type { CheckResult } from "../events/checked.ts";
 import type { Hand } from "./hand/hand.ts";
 import type { Job } from "./hand/job.ts";
 import type { Network } from "./network/network.ts";
@@ -25,6 +26,11 @@ export interface LabCluster {
   readonly hand: Hand | null;
   readonly recorder: LabRecorder;
   readonly undo: UndoStack;
+  readonly check: {
+    /** Resolves with null if it is cancelled. Rejects with LabError. */
+    run(leaveByHand: boolean): Promise<CheckResult | null>;
+    cancel(): void;
+  };
   /** Shows a message to the people who watch the lab. */
   readonly notify: (level: LabEvents["notice"]["level"], text: string) => void;
   /** Records it. Resolves when the running nodes have it. */

@@ -35,6 +35,8 @@ export function clusterHandlers(cluster: () => LabCluster) {
         running.notify("warning", `Not all faults have ended. ${message}`);
       return ended;
     },
+    "check.run": async ({ leaveByHand = false }) => ({ result: await cluster().check.run(leaveByHand) }),
+    "check.cancel": () => cluster().check.cancel(),
     "kind.list": () => ({ kinds: listKinds() }),
     note: ({ text }) => {
       cluster().recorder.lab("note", { text });

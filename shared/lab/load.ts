@@ -99,6 +99,11 @@ export class Load {
     return { ...this.#settings, ok: this.#ok, failed: this.#failed, ...(skipped > 0 && { skipped }) };
   }
 
+  /** True when none of its requests is open. */
+  get isIdle(): boolean {
+    return this.#inFlight === 0;
+  }
+
   set(settings: LoadSettings): void {
     this.#recordSkips();
     const { running, opsPerSecond, client } = (this.#settings = loadDetail(settings));

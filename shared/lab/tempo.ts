@@ -45,6 +45,10 @@ export class Tempo {
     return this.#load.state;
   }
 
+  get isLoadIdle(): boolean {
+    return this.#load.isIdle;
+  }
+
   get capacity(): Capacity | null {
     return this.#capacity;
   }

@@ -7,6 +7,7 @@ import type { Ability, Feature } from "../node/features.ts";
 import type { NodeKind, Tagged } from "../node/types.ts";
 import type { LabEventDetails } from "../events/names.ts";
 import type { Attempt } from "../overload/retrying.ts";
+import type { HistorySource } from "./check/source.ts";
 import type { PaceTimers } from "./pacer.ts";
 import type { ZoneSettings } from "./zones.ts";
 
@@ -100,6 +101,8 @@ export interface LabBackend {
   obstacle?(need: Need, node?: string): string | null;
   /** The clients' clock, in milliseconds. Absent when the backend records all outcomes of its clients itself. */
   now?(): number;
+  /** Whether a first request would succeed on the nodes that are running. */
+  isReady?(nodes: readonly LabNode[]): boolean;
   /** Present when it collects how long each successful request took. */
   readonly clientTimes?: { recordIn(recorder: LabRecorder): void };
   /** For a kind with the feature "keys". */
@@ -115,4 +118,6 @@ export interface LabWorkload {
   operate(node: string): Promise<boolean | null>;
   /** Returns a request by hand as it is to be sent. The load then does not use its values. */
   complete(request: Tagged): Tagged;
+  /** For one check of the session. Null when no checker knows its requests. */
+  historySource(): HistorySource | null;
 }

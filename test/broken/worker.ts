@@ -1,30 +1,6 @@
 /** A hunt's worker around a broken core. The version of the hunt is the name of that core. */
-import { enableCompileCache, flushCompileCache, registerHooks } from "node:module";
-import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { workerData } from "node:worker_threads";
 import type { WorkerSetup } from "../../main/hunt/messages.ts";
-import { edited, root } from "./edit.ts";
+import { withCore } from "./load-core.ts";
 
-// Each core has a new thread. Node keys this cache by the text of a file, so only edited files are compiled again.
-enableCompileCache();
-const { brokenCores } = await import("./cores.ts");
-
-const name = (workerData as WorkerSetup).version;
-const edits = brokenCores.find((core) => core.name === name)?.edits ?? [];
-const unused = new Set(edits);
-
-registerHooks({
-  load(url, context, nextLoad) {
-    const loaded = nextLoad(url, context);
-    const wanted = edits.filter(({ file }) => url === pathToFileURL(join(root, file)).href);
-    if (wanted.length === 0) return loaded;
-    for (const edit of wanted) unused.delete(edit);
-    const source = Buffer.from(loaded.source as Uint8Array).toString("utf8");
-    return { ...loaded, source: wanted.reduce(edited, source) };
-  },
-});
-
-await import("../../main/hunt/worker.ts");
-for (const { file } of unused) throw new Error(`${file} is not part of the worker.`);
-flushCompileCache();
+await withCore((workerData as WorkerSetup).version, () => import("../../main/hunt/worker.ts"));

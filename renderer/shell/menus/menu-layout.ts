@@ -72,6 +72,8 @@ const cluster = (node: string | null, { hosting, streams }: Partial<KindViews>):
   submenu("Rate of the load", "load.rate.*"),
   submenu("Load client", "load.client.*"),
   "load.capacity",
+  "check.run",
+  "check.cancel",
   submenu(
     "Pace",
     "pace.*",

@@ -40,6 +40,7 @@ export class SiteCluster implements SitePart {
       },
       onEvents: (events) => this.#record(events),
       read: (from) => readDemonstration(site, from),
+      eventsAfter: (id, limit) => site.recordings.live.read(id, limit),
       onChange: () => {
         site.changed();
         if (lab.isStarting) follower.wake();

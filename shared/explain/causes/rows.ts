@@ -19,6 +19,7 @@ const fitting: Partial<Record<RowKind, readonly Question["kind"][]>> = {
   "stale read": ["stale read"],
   loss: [],
   load: [],
+  check: [],
   hand: [],
   demonstration: [],
   membership: [],

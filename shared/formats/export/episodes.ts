@@ -12,6 +12,8 @@ import type { Source } from "./source.ts";
 import { wholeSpanOf } from "../../explain/episodes/groups.ts";
 import { stepsOf } from "../../trace/demonstration/steps.ts";
 import { conditionRemarks, conditionsIn } from "../../trace/conditions.ts";
+import { latestCheck } from "../../trace/outline/checks.ts";
+import { describeCheck } from "../../trace/words/check.ts";
 import { labelledTable } from "../../trace/keys/actor-labels.ts";
 import { comparedRemarks } from "../../report/compared-lines.ts";
 
@@ -57,6 +59,14 @@ function wholeOf({ outline, inquiry: { eventLog } }: Episodes): PageEpisodes {
   return [{ title: wholeTitle, notes: [], row: summaryId, events: [], subject }];
 }
 
+/** A page opens with the result of the latest check. */
+function verdictOf({ outline }: Episodes): PageEpisodes {
+  const row = latestCheck(outline);
+  if (row === undefined) return [];
+  const title = `Checked: ${describeCheck(row.check!).headline}`;
+  return [{ title, notes: [], row: row.id, events: [...row.events], subject: row.subject }];
+}
+
 export function pageEpisodesOf(episodes: Episodes, ids = episodes.defaultIds): PageEpisodes {
   const chosen = episodes.withIds(ids).map(({ title, notes, example: { id, events, subject } }) => ({
     title,
@@ -65,5 +75,5 @@ export function pageEpisodesOf(episodes: Episodes, ids = episodes.defaultIds): P
     events: [...events],
     subject,
   }));
-  return [...(ids.includes(summaryId) ? wholeOf(episodes) : []), ...chosen];
+  return [...(ids.includes(summaryId) ? [...verdictOf(episodes), ...wholeOf(episodes)] : []), ...chosen];
 }

@@ -4,6 +4,7 @@
  */
 import { hasMarkedLoad, looksLikeOldLoad } from "../../trace/clients/old-load.ts";
 import { detailOf } from "../../events/typed.ts";
+import { isCheckClient } from "../../events/checked.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 
 /** More requests would not fit into a scenario file as steps. */
@@ -19,6 +20,8 @@ export class HandEvents {
   readonly #loadRequests = new Set<string | undefined>();
   readonly #attempts = new Set<string | undefined>();
   #cluster: RecordedEvent | null = null;
+  /** The requests with which the lab has checked the session. */
+  readonly #finalReads = new Set<string | undefined>();
   #hadLoad = false;
   #isByHand = false;
   #requests = 0;
@@ -83,6 +86,8 @@ export class HandEvents {
         (this.keepsLoad || detailOf(event, "request-failed").load !== true)
       );
     }
+    if (name === "request" && isCheckClient(detailOf(event, "request").client)) this.#finalReads.add(request);
+    if (this.#finalReads.has(request)) return false;
     if (type !== "local")
       return type === "send" && (name === "TELL" || (name === "REPAIR" && this.#isByHand));
     const isLoad = name === "request" && request !== undefined && this.#isLoad(event);

@@ -11,6 +11,7 @@ import type { Hand } from "../../lab/hand/hand.ts";
 import { type Job, runJob } from "../../lab/hand/job.ts";
 import type { Network } from "../../lab/network/network.ts";
 import { Pacer } from "../../lab/pacer.ts";
+import { SessionCheck } from "../../lab/check/session-check.ts";
 import { ContextCheck } from "../../lab/contexts.ts";
 import { Tempo } from "../../lab/tempo.ts";
 import type { LabBackend, LabRecorder } from "../../lab/types.ts";
@@ -40,6 +41,8 @@ export interface SimulatedClusterOptions {
   /** Called when `state` may have changed. */
   readonly onChange: () => void;
   readonly onNotice: (notice: LabEvents["notice"]) => void;
+  /** The next events of its session, which the host keeps. Throws LabError when some are gone. */
+  readonly eventsAfter: (id: number, limit: number) => readonly RecordedEvent[];
 }
 
 const beatMs = 1_000;
@@ -57,6 +60,7 @@ export class SimulatedCluster implements LabCluster {
   readonly zones: Zones;
   readonly hand: Hand | null;
   readonly backend: LabBackend;
+  readonly check: SessionCheck;
   readonly undo = new UndoStack();
   readonly recorder: LabRecorder = { lab: (name, detail) => this.#world.lab(name, detail as Detail) };
   readonly #options: SimulatedClusterOptions;
@@ -122,6 +126,14 @@ export class SimulatedCluster implements LabCluster {
       every: waits.every,
       onChange,
     });
+    this.check = new SessionCheck(this, {
+      isJoined: false,
+      now: () => this.now,
+      sleep: waits.sleep,
+      isReady: () => this.backend.isReady?.(supervisor.all()) ?? world.isReady,
+      eventsAfter: async (id, limit) => options.eventsAfter(id, limit),
+      onChange,
+    });
   }
 
   get now(): TimeMs {
@@ -173,6 +185,7 @@ export class SimulatedCluster implements LabCluster {
       load: tempo.load,
       ...(tempo.capacity !== null && { capacity: tempo.capacity }),
       ...(this.hand !== null && { byHand: this.hand.state }),
+      ...this.check.state,
       ...this.undo.describe(),
     };
   }
@@ -193,6 +206,7 @@ export class SimulatedCluster implements LabCluster {
 
   /** Commands that are under way are rejected. */
   close(): void {
+    this.check.close();
     this.tempo.close();
     this.#waits.end();
   }

@@ -35,6 +35,8 @@ export interface SimulatedLabOptions {
   readonly onEvents: (events: readonly RecordedEvent[]) => void;
   /** Reads a recording for `hand.steps` and `hand.continue`. The host has all events by then. */
   readonly read: ContinuingLab["read"];
+  /** Reads the running cluster's recording for `check.run`. Throws LabError when the host has dropped such events. */
+  readonly eventsAfter: (id: number, limit: number) => readonly RecordedEvent[];
   /** Called when `state` may have changed. */
   readonly onChange: () => void;
   readonly onNotice: (notice: LabEvents["notice"]) => void;
@@ -172,6 +174,10 @@ export class SimulatedLab {
       now: this.#cluster?.now ?? now,
       pace,
       onChange,
+      eventsAfter: (id, limit) => {
+        this.flush();
+        return this.#options.eventsAfter(id, limit);
+      },
       onNotice: (notice) => {
         if (cluster !== this.#unseen) onNotice(notice);
       },

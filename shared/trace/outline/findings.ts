@@ -17,6 +17,9 @@ const subjectOf = (asked: RecordedEvent, from: TimeMs, to: TimeMs) => ({
   span: { from, to },
 });
 
+/** The id of the row and of the fact that this request's write is lost. */
+export const lossId = (asked: RecordedEvent): string => `loss-${asked.id}`;
+
 export class Findings {
   readonly #rows: Rows;
   readonly #facts: Facts;
@@ -63,9 +66,9 @@ export class Findings {
   loss(asked: RecordedEvent, reply: RecordedEvent, cause: RecordedEvent): void {
     const at = Math.max(cause.at, reply.at);
     this.#losses.value += 1;
-    this.#facts.put(`loss-${asked.id}`, { kind: "loss", at });
+    this.#facts.put(lossId(asked), { kind: "loss", at });
     this.#rows.add({
-      id: `loss-${asked.id}`,
+      id: lossId(asked),
       kind: "loss",
       at,
       title: `An acknowledged ${asked.op === "delete" ? "delete" : "write"} is lost: ${assignmentOf(asked)}`,
@@ -77,7 +80,7 @@ export class Findings {
   /** A copy has turned up, for example on an old disk. */
   withdrawLoss(asked: RecordedEvent): void {
     this.#losses.value -= 1;
-    this.#facts.remove(`loss-${asked.id}`);
-    this.#rows.remove(`loss-${asked.id}`);
+    this.#facts.remove(lossId(asked));
+    this.#rows.remove(lossId(asked));
   }
 }

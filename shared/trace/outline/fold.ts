@@ -19,6 +19,7 @@ import { writtenText } from "../imported/written.ts";
 import { Changes } from "./changes.ts";
 import { Phases } from "./phases.ts";
 import type { Phase } from "../impact/phases.ts";
+import { Checks } from "./checks.ts";
 import { Faults } from "./faults.ts";
 import { Findings } from "./findings.ts";
 import { Journal } from "./journal.ts";
@@ -79,6 +80,7 @@ export class OutlineFold {
   readonly #second = this.#journal.cell(Number.NEGATIVE_INFINITY);
   readonly #parts: Parts;
   readonly #watchers: readonly Watcher[];
+  readonly #checks: Checks;
   readonly #handRows: HandRows;
   readonly #retried: RetriedRequests;
   readonly #throughput: Throughput;
@@ -121,6 +123,7 @@ export class OutlineFold {
       facts: this.facts,
       findings: new Findings(journal, rows, this.facts),
     };
+    this.#checks = new Checks(journal, rows);
     this.#handRows = new HandRows(this.#parts);
     this.#retried = new RetriedRequests(this.#parts, loads, this.facts, kind);
     this.#watchers = [
@@ -251,7 +254,7 @@ export class OutlineFold {
   }
 
   #show(event: RecordedEvent): void {
-    if (this.#retried.holdsBack(event)) return;
+    if (this.#checks.takes(event) || this.#retried.holdsBack(event)) return;
     const released = this.#retried.release(event);
     if (released !== undefined) for (const watcher of this.#watchers) watcher.take(released);
     for (const watcher of this.#watchers) watcher.take(event);

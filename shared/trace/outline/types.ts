@@ -1,6 +1,7 @@
 /** The outline of a session: its requests, its faults, and what followed from them. It is plain JSON. */
 import type { TimeMs } from "../../ids.ts";
 import type { Subject, TimeSpan } from "../search/subject.ts";
+import type { CheckResult } from "../../events/checked.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import type { RowImpact } from "../impact/row-impact.ts";
 
@@ -25,6 +26,8 @@ export type RowKind =
   | "violation"
   /** An act of delivery by hand, or the switch of that mode. */
   | "hand"
+  /** The result of `check.run`. */
+  | "check"
   | "note";
 
 /** A request is "pending" until it is answered, or until its answer can no longer come. */
@@ -51,6 +54,8 @@ export interface OutlineRow {
   readonly outcome?: string;
   /** Of a row of the kind "fault" that only ends faults: a heal, a resume or a plain restart. */
   readonly isRecovery?: true;
+  /** Only of a check. */
+  readonly check?: CheckResult;
   /** Only of a request. */
   readonly status?: RequestStatus;
   /** Only of a row of the kind "repair" that holds others. */

@@ -1,4 +1,5 @@
 /** Describes each of the lab's own events in one sentence. Those of faults have theirs in the table of faults. */
+import { describeCheck } from "./check.ts";
 import { faultSentence } from "../../faults/table.ts";
 import { capacityIn, describeCapacity } from "../../overload/capacity.ts";
 import { listed } from "../../text/listed.ts";
@@ -60,6 +61,8 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       const end = attempts.at(-1)?.error === undefined ? "succeeded" : "failed";
       return `The request “${sentTitle(event)}” ${end} after ${duration(detail.ms ?? 0)} and ${plural(attempts.length, "attempt")}.`;
     }
+    case "checked":
+      return `The lab checked the session.${detail.result === undefined ? "" : ` ${describeCheck(detail.result).headline}.`}`;
     case "end-faults":
       return "The lab began to end all faults.";
     case "load-skipped":

@@ -213,7 +213,7 @@ describe.each(Object.keys(subjects))("a %s lab", (kind) => {
     await untilReady();
   });
 
-  it("runs a load that is marked as one", async () => {
+  it("runs a load that is marked as one, and checks the session", async () => {
     setup.spoil();
     await lab.call("load.set", { running: true, opsPerSecond: 100 });
     await lab.until(async () => {
@@ -222,5 +222,8 @@ describe.each(Object.keys(subjects))("a %s lab", (kind) => {
         load: true,
       });
     });
+    await lab.call("node.kill", { node: "node-2" });
+    const { result } = await lab.call("check.run", {});
+    expect(result, JSON.stringify(result)).toMatchObject({ verdict: "holds", unchecked: [] });
   });
 });

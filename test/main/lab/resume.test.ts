@@ -64,6 +64,11 @@ describe("a cluster of an earlier lab", () => {
     // What a client was told by the cluster before holds.
     await second.call("data.put", { node: "node-3", key: "colour", value: "red", context: written.context });
     expect(await valuesOf(second, "node-1", "colour")).toEqual(["red"]);
+    await second.call("data.put", { node: "node-1", key: "shape", value: "round" });
+    expect((await second.call("check.run", {})).result).toMatchObject({
+      verdict: "holds",
+      unchecked: [{ reason: "earlier writes", keys: ["colour"] }],
+    });
     expect(await second.call("node.add", {})).toEqual({ node: "node-5" });
     expect(after.session.id).not.toBe(before.session.id);
     const { sessions } = await second.call("session.list", {});

@@ -24,6 +24,7 @@ function openSimulatedLab(): InProcessLab {
     },
     onEvents: (events) => site.recordings.record(events),
     read: (from) => readDemonstration(site, from),
+    eventsAfter: (id, limit) => site.recordings.live.read(id, limit),
     onChange: () => site.changed(),
     onNotice: (notice) => site.notice(notice),
   });

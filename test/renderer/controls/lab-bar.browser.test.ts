@@ -88,6 +88,12 @@ describe("the lab bar", () => {
     await expect
       .poll(async () => (await running.call("data.get", { node: "node-1", key: "cart", r: 3 })).values)
       .toMatchObject([{ value: "milk" }]);
+
+    await real.command("Check this session");
+    const checked = outlineRow(page, /Checked passed/);
+    await checked.getByRole("heading", { name: "No acknowledged write was lost" }).waitFor();
+    await checked.getByRole("button", { name: /acknowledged writes were kept/ }).click();
+    await axe.look("check", '[data-part="inspector"]');
     expect(axe.found).toEqual([]);
   });
 

@@ -14,6 +14,7 @@ const cancels: Partial<Record<CommandName, CommandName>> = {
   "hunt.start": "hunt.cancel",
   "algorithm.hunt": "algorithm.cancel",
   "algorithm.explore": "algorithm.cancel",
+  "check.run": "check.cancel",
   "speed.start": "speed.cancel",
   "experiment.run": "experiment.cancel",
 };

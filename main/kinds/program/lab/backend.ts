@@ -31,9 +31,17 @@ import { Host, type HostOptions } from "./host.ts";
 import { ProgramProcess } from "./program-process.ts";
 import { type Spawned, Workplace } from "../../../lab/hosting/workplace.ts";
 import { programOf } from "../../../../shared/kinds/program/lab/lab.ts";
+import type { LiveHistory } from "../../../../shared/kinds/program/live-history.ts";
 import { effectOf } from "./clients.ts";
 
 const viewLines = 20;
+
+function answerOf(completion: Completion): CallAnswer {
+  const answer = completion.ok
+    ? callAnswered(completion.result)
+    : failed(completion.code, completion.message, completion.definite);
+  return { ...answer, ...withoutAbsent({ request: completion.request }) };
+}
 
 export class ProgramBackend implements NodeBackend, NodeStarter {
   readonly role = "starter";
@@ -41,6 +49,8 @@ export class ProgramBackend implements NodeBackend, NodeStarter {
   readonly faults: readonly FaultFamily[] = ["kill", "pause", "link"];
   readonly kind: LabKind;
   recorder: LabRecorder | null = null;
+  /** In a live lab, it is told of each request. */
+  history: LiveHistory | null = null;
   readonly settings: ProgramSettings;
   readonly #options: HostOptions;
   readonly #workplace = new Workplace("program");
@@ -49,6 +59,7 @@ export class ProgramBackend implements NodeBackend, NodeStarter {
   readonly #named = new Map<string, Client>();
   /** The clients for requests by hand that have none under way, by node. */
   readonly #idle = new Map<string, Client[]>();
+  #sentByHand = 0;
   #host: Host | null = null;
 
   /** Starts nothing. Throws LabError when the settings are not valid. */
@@ -111,11 +122,10 @@ export class ProgramBackend implements NodeBackend, NodeStarter {
     const name = `${node} ${client}`;
     if (!this.#named.has(name))
       this.#named.set(name, host.clientOn(host.clients.open(asNodeId(node), client)));
-    const completion = await this.#named.get(name)!.invoke(request.request as ProgramRequest);
-    const answer = completion.ok
-      ? callAnswered(completion.result)
-      : failed(completion.code, completion.message, completion.definite);
-    return { ...answer, ...withoutAbsent({ request: completion.request }) };
+    const ended = this.history?.begin(node, client, request);
+    const answer = answerOf(await this.#named.get(name)!.invoke(request.request as ProgramRequest));
+    ended?.(answer);
+    return answer;
   }
 
   async call(node: string, request: Tagged): Promise<unknown> {
@@ -123,7 +133,9 @@ export class ProgramBackend implements NodeBackend, NodeStarter {
     const idle = this.#idle.get(node) ?? [];
     this.#idle.set(node, idle);
     const client = idle.pop() ?? host.clientOn(host.clients.open(asNodeId(node)));
+    const ended = this.history?.begin(node, `by hand ${++this.#sentByHand}`, { kind: "call", request });
     const completion = await client.invoke(request as ProgramRequest);
+    ended?.(answerOf(completion));
     idle.push(client);
     if (completion.ok) return withPlainNumbers(completion.result);
     throw errorOf(completion);

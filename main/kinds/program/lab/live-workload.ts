@@ -3,6 +3,9 @@ import type { ProgramState } from "../../../../shared/contract/state.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import type { LabSupervisor, LabWorkload } from "../../../../shared/lab/types.ts";
 import type { Tagged } from "../../../../shared/node/types.ts";
+import type { HistorySource } from "../../../../shared/lab/check/source.ts";
+import { now } from "../../../time.ts";
+import { LiveHistory } from "../../../../shared/kinds/program/live-history.ts";
 import { LiveRequests } from "../../../../shared/kinds/program/live-requests.ts";
 import { protocols } from "../../../../shared/kinds/program/protocols/all.ts";
 import type { ProgramRequest } from "../../../../shared/kinds/program/types.ts";
@@ -17,11 +20,13 @@ export class LiveWorkload implements LabWorkload {
   readonly #supervisor: Pick<LabSupervisor, "all">;
   /** The numbers of the clients that have a request under way. Client i stays with node i % nodes. */
   readonly #waiting = new Set<number>();
+  readonly #history: LiveHistory;
   #made: LiveRequests | undefined;
 
   constructor(backend: ProgramBackend, supervisor: Pick<LabSupervisor, "all">) {
     this.#backend = backend;
     this.#supervisor = supervisor;
+    this.#history = backend.history = new LiveHistory(backend.settings, now);
   }
 
   get state(): { readonly program: ProgramState } {
@@ -45,6 +50,10 @@ export class LiveWorkload implements LabWorkload {
 
   complete(request: Tagged): Tagged {
     return this.#requests.byHand(request as ProgramRequest);
+  }
+
+  historySource(): HistorySource {
+    return this.#history.source((...asked) => this.#backend.ask(...asked));
   }
 
   /** It is made at its first use, because the nodes are not known before the cluster starts. */

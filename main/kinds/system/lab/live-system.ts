@@ -2,7 +2,10 @@
 import type { SystemState } from "../../../../shared/contract/state.ts";
 import type { LabRecorder, LabSupervisor, LabWorkload } from "../../../../shared/lab/types.ts";
 import type { Tagged } from "../../../../shared/node/types.ts";
-import { LiveOperations } from "../../../../shared/kinds/system/live-operations.ts";
+import { checkClient } from "../../../../shared/events/checked.ts";
+import { RecordedSource } from "../../../../shared/lab/check/recorded-source.ts";
+import type { HistorySource } from "../../../../shared/lab/check/source.ts";
+import { LiveOperations, usualOperations } from "../../../../shared/kinds/system/live-operations.ts";
 import { clientNodesOf } from "../../../../shared/kinds/system/traits.ts";
 import type { SystemBackend } from "./backend.ts";
 import { checkLocation } from "./named.ts";
@@ -44,6 +47,16 @@ export class LiveSystem implements LabWorkload {
 
   complete(request: Tagged): Tagged {
     return this.#operations.byHand(request);
+  }
+
+  /** The checkers know a driver's keys and its set. */
+  historySource(): HistorySource | null {
+    const { operations } = this.#backend.info;
+    if (usualOperations(operations).length < 2) return null;
+    return new RecordedSource(
+      (key) => (node) =>
+        this.#backend.invokeAs(checkClient, node, key === null ? { f: "read" } : { f: "get", key }),
+    );
   }
 
   /** Throws LabError. */

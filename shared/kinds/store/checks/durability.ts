@@ -72,6 +72,12 @@ export function lostWrites(
   );
 }
 
+/** The same with the deletes that are undone, and with the writes whose fate is in doubt. */
+export const missingWrites = (
+  writes: readonly WrittenVersion[],
+  states: readonly FinalState[],
+): Missing[] => [...missing(writes, states)];
+
 interface Missing {
   readonly write: WrittenVersion;
   readonly ofKey: readonly WrittenVersion[];

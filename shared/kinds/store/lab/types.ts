@@ -21,6 +21,8 @@ export type RaftOrder = { readonly group: number } & (
 export interface StoreOperator extends LabBackend {
   /** Resolves when the node has begun to compare its keys with those of the peer. */
   compare(node: string, peer: string): Promise<CommandResults["merkle.compare"]>;
+  /** The node's members, ring and keys: a `StoreView` of its core. */
+  view(node: string): Promise<object>;
   /** The number of keys in each Merkle tree. Empty while the trees are being built. */
   keysByRange(node: string): Promise<ReadonlyMap<string, number>>;
   /** The keys under a prefix of one tree. Null unless that is a leaf, and empty while the trees are being built. */

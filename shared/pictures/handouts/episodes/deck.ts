@@ -16,6 +16,7 @@ import {
   writeAccount,
   writeActs,
   writeOutcome,
+  writeVerdict,
   writeConditions,
 } from "./sections.ts";
 
@@ -62,6 +63,7 @@ export function episodeDeck(choice: Choice): EpisodeDeck {
       writeActs(column, episodes, actsMax);
     }),
     slideOf(summaryId, "Results", (column) => {
+      writeVerdict(column, episodes);
       writeOutcome(column, choice, (index) => `slide ${index + 3}`, { saysWhy: false, namedMax });
       writeConditions(column, episodes);
     }),

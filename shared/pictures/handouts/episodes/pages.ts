@@ -28,6 +28,7 @@ import {
   writeActs,
   writeOutcome,
   writeConditions,
+  writeVerdict,
 } from "./sections.ts";
 import { counted } from "../../../text/phrases.ts";
 
@@ -139,6 +140,7 @@ function tablePages({ title, episodes }: Choice, newColumn: () => Column): Colum
   if (blocks.length === 0) return [];
   first.write("quiet", `${asLine(title)} · ${clusterLine(episodes)}`);
   writeConditions(first, episodes);
+  writeVerdict(first, episodes);
   first.write("title", phaseTablesTitle);
   first.write("body", describeCounts(episodes.inquiry.eventLog, episodes.outline));
   const pages = [first];
@@ -157,7 +159,7 @@ function withDiagram(column: Column, diagram: Block): Column {
 
 const fitsPage = ({ height }: Block): boolean => height <= roomHeight;
 
-/** `next`: the number of the page that follows it. */
+/** `next`: the number of the page that follows it. The verdict is on the first page. */
 function summaryPage(choice: Choice, newColumn: () => Column, next: number): Column {
   const { episodes } = choice;
   const write = ({ acts, ...detail }: (typeof summaries)[number]): Column => {
@@ -165,6 +167,7 @@ function summaryPage(choice: Choice, newColumn: () => Column, next: number): Col
     column.write("title", choice.title);
     column.write("body", clusterLine(episodes));
     writeConditions(column, episodes);
+    if (next === 2) writeVerdict(column, episodes);
     column.write("heading", "What was done");
     writeActs(column, episodes, acts);
     column.write("heading", "Results");

@@ -14,6 +14,8 @@ import { illustrationOf } from "../../../kinds/illustrations.ts";
 import { truncated, counted } from "../../../text/phrases.ts";
 import { beginningOf, isDemonstration, stepsOf } from "../../../trace/demonstration/steps.ts";
 import { hasTimes } from "../../../trace/imported/times.ts";
+import { latestCheck } from "../../../trace/outline/checks.ts";
+import { checkSentences, describeCheck } from "../../../trace/words/check.ts";
 import { scaled } from "../../drawing/shapes.ts";
 import { episodeSource } from "../../part/episode.ts";
 import { diagramOf } from "../diagram/diagram.ts";
@@ -85,6 +87,22 @@ export function writeActs(column: Column, { outline, inquiry }: Episodes, most: 
   const rest = acts.length - kept.size + (outline.leftOut ?? 0);
   if (rest > 0) column.write("quiet", `Not listed: ${counted(rest, "more row")} of the outline.`, "");
   if (acts.length === 0) column.write("quiet", "No request or fault was recorded.");
+}
+
+/** The result of the session's latest check, if it has one. It covers nothing that happened afterwards. */
+export function writeVerdict(column: Column, episodes: Episodes): void {
+  const row = latestCheck(episodes.outline);
+  if (row === undefined) return;
+  const words = describeCheck(row.check!);
+  column.write(
+    "heading",
+    `Checked at ${describeMoment(episodes.inquiry.eventLog, row.at)}: ${words.headline}`,
+  );
+  for (const sentence of checkSentences(words)) column.write("item", asLine(sentence));
+  const { rows, counts } = episodes.outline;
+  if (counts.requests > row.check!.requests || rows.some(({ kind, at }) => kind === "fault" && at > row.at))
+    column.write("item", "Not checked: the requests and faults after that time.");
+  column.add({ shapes: [], height: tableGap });
 }
 
 export interface OutcomeDetail {

@@ -135,6 +135,12 @@ describe("a cluster whose disks are broken on purpose", () => {
     expect((await accountOf(lab, "node-3 restarted")).answer).toBe(
       `The new process of node-3 ended with an error before it was ready. The lab had damaged its files. The error: ${failed.error}`,
     );
+    expect((await lab.call("check.run", {})).result).toMatchObject({
+      verdict: "unknown",
+      obstacles: [
+        { reason: "down", node: "node-3", message: expect.stringMatching(/transaction/) as string },
+      ],
+    });
     expect((await lab.call("undo", {})).undone).toMatch(/^Repair .* of node-3$/);
     expect(await recordsOf("node-3")).toEqual(before);
     await lab.call("node.restart", { node: "node-3" });

@@ -101,7 +101,9 @@ describe("with one address", () => {
     expect(await lab.call("snapshot.take", {})).toMatchObject({ problem: null });
     await lab.call("load.set", { running: true, opsPerSecond: 100 });
     await eventually(async () => expect((await lab.state()).load.ok).toBeGreaterThan(30));
-    await lab.call("load.set", { running: false });
+    const { result } = await lab.call("check.run", {});
+    expect(result?.verdict, JSON.stringify(result)).toBe("holds");
+    expect(result?.unchecked).toMatchObject([{ reason: "earlier writes", keys: ["old"] }]);
 
     await lab.expectOrder(150);
     expect(Math.max(...lab.events.map(({ at }) => at))).toBeLessThanOrEqual(now());
@@ -281,6 +283,8 @@ describe("when the first node is killed", () => {
       expect(lab.actsOn("node-1").slice(-3)).toEqual(["disconnected", "connected", "gap"]),
     );
     await lab.expectOrder(150);
+    const { result } = await lab.call("check.run", {});
+    expect(result).toMatchObject({ verdict: "unknown", obstacles: [{ reason: "gap" }] });
     const state = await lab.state();
     expect(state.nodes[0]!.address).toBe(nodes[0].address);
     const sentence = "node-1 allows no faults: start it with --allow-faults.";

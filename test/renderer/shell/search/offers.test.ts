@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { checkCommands } from "../../../../renderer/outline/check.ts";
 import { offerOf, ranked } from "../../../../renderer/shell/search/offers.ts";
 import { clusterCommands } from "../../../../renderer/controls/cluster-commands.ts";
 import { faultCommands, faultsOfNode } from "../../../../renderer/actions/fault-commands.ts";
@@ -22,6 +23,7 @@ const commands = [
   ...viewCommands,
   ...nodes,
   ...noteCommands,
+  ...checkCommands,
   ...requestCommands,
 ];
 const state = labStore.getState();
@@ -34,6 +36,8 @@ describe("what the palette offers first", () => {
     ["halves", "partition.halves"],
     ["heal everything", "faults.end"],
     ["end all", "faults.end"],
+    ["check", "check.run"],
+    ["linearizable", "check.run"],
     ["theme dark", "theme.dark"],
     ["isolate node-2", "fault.cut.node-2"],
     ["select node-1", "select.node-1"],

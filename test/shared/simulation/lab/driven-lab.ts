@@ -42,6 +42,7 @@ export class DrivenLab {
         });
       },
       onEvents: (events) => events.forEach((event) => this.#events.push(event)),
+      eventsAfter: (id, limit) => this.#events.slice(id, id + limit),
       onChange: () => undefined,
       onNotice: ({ text }) => this.notices.push(text),
     });

@@ -46,6 +46,9 @@ const ofLab: { readonly [Name in keyof LabEventDetails]: Detail } = {
   call: { node: "A", request: { kind: "state" } },
   "end-rule": { name: "no copies" },
   clock: { node: "A", offset: -5_000, drift: 0 },
+  checked: {
+    result: { verdict: "holds", requests: 2, failed: 0, findings: [], unchecked: [], obstacles: [] },
+  },
   "end-faults": { nodes: ["A"] },
   "load-skipped": { count: 3 },
   load: { running: true, opsPerSecond: 20 },

@@ -17,7 +17,7 @@ import type { SimulatedParts } from "../../../../simulation/lab/faults.ts";
 import type { SimulatedKind, WorldSettings } from "../../../../simulation/lab/kind.ts";
 import { problemOfSettings, replicationDefaults } from "../../replication/settings.ts";
 import { SimulatedBackend } from "../../../../simulation/lab/backend.ts";
-import type { DataRequest, LabKind } from "../../../../lab/types.ts";
+import type { DataRequest, LabKind, LabNode } from "../../../../lab/types.ts";
 import type { StoreSettings } from "../settings.ts";
 import type { GroupStatus, RaftOrder, StoreOperator } from "../types.ts";
 import { replicaOf } from "../../simulation/adapter.ts";
@@ -100,6 +100,22 @@ class SimulatedStoreBackend extends SimulatedBackend implements StoreOperator {
     const command = { kind: "compare", exchange, peer: supervisor.get(other).id };
     host.command(command);
     return { exchange };
+  }
+
+  isReady(nodes: readonly LabNode[]): boolean {
+    return nodes.every(({ id }) => {
+      const replica = this.#replicaOf(id);
+      const alive = new Set<string>(
+        replica?.members().flatMap(({ node, status }) => (status === "alive" ? node : [])),
+      );
+      return replica?.isSettled === true && nodes.every((other) => other.id === id || alive.has(other.id));
+    });
+  }
+
+  async view(node: string): Promise<object> {
+    const replica = this.#replicaOf(node);
+    if (replica === undefined) throw new LabError("unreachable", `${node} is not running.`);
+    return replica.view();
   }
 
   async keysByRange(node: string): Promise<ReadonlyMap<string, number>> {

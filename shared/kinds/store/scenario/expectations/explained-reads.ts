@@ -155,7 +155,7 @@ const ringActs: ReadonlySet<string> = new Set(["node-removed", "stop", "wipe", "
  * quorums with which the cluster was started, and otherwise for any two quorums that meet. Copies on stand-ins do not
  * count.
  */
-function meetsIn({ scenario, ofLab }: Subject, callOf: ReadonlyMap<number, CallRecord>) {
+export function meetsIn({ scenario, ofLab }: Subject, callOf: ReadonlyMap<number, CallRecord>) {
   const { cluster } = scenario;
   const usual = quorumOf(cluster);
   const added = ofLab.filter(({ name }) => name === "node-added").length;

@@ -56,6 +56,12 @@ describe("a live cluster of programs", () => {
     const { rows } = outlineOf(EventLog.of(await lab.recorded()));
     expect(rows[0]).toMatchObject({ title: "broadcast 0, at n0", outcome: "ok" });
     expect(rows.slice(-2).map(({ kind }) => kind)).toEqual(["load", "request"]);
+    // n1 has forgotten the first messages, and nobody sends them again.
+    const { result } = await lab.call("check.run", {});
+    expect(result, JSON.stringify(result)).toMatchObject({
+      verdict: "violated",
+      findings: [{ about: "history", model: "broadcast" }],
+    });
   });
 
   it("has a load that asks a dead and a paused node, and goes on at the third", async () => {

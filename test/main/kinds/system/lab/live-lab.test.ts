@@ -43,6 +43,10 @@ describe("a live cluster of real servers", () => {
     );
     expect((await ask("B", "get")).result).toBeNull();
     await eventually(async () => expect((await check("kv")).verdict).toBe("invalid"));
+    expect((await lab.call("check.run", {})).result).toMatchObject({
+      verdict: "violated",
+      findings: [{ about: "history", model: "kv" }],
+    });
     await expect(check("set-full")).rejects.toThrow("no operation of this recording fits the model");
   });
 
