@@ -1,6 +1,6 @@
 /** A conflict in the export dialog, a restart with its recovery, and a retry storm, as the guides make them. */
 import { causeRetryStorm } from "../../renderer/requests/retry-storm.ts";
-import { enlarge, outlineRow } from "../../renderer/shell/ways.ts";
+import { outlineRow } from "../../renderer/shell/ways.ts";
 import { cutOffTwo, write } from "../../renderer/timeline/story/by-hand.ts";
 import type { Scene } from "./scenes.ts";
 
@@ -30,7 +30,6 @@ export const retryStorm: Scene = {
   async play({ page, take }) {
     const seconds = { before: 10, during: 8, after: 30 };
     await causeRetryStorm(page, (phase) => page.waitForTimeout(1_000 * seconds[phase]));
-    await enlarge(page, "chart");
     // The last requests end with their last retry.
     await page.waitForTimeout(7_000);
     await take("retry-storm");

@@ -385,7 +385,7 @@ const files: Scene = {
 const firstExperiment: Scene = {
   pictures: ["first-experiment-fault", "other-settings", "first-experiment"],
   flags: [],
-  size: [1280, 720],
+  size: [1366, 768],
   async play({ page, take }) {
     await cutUnderLoad(page, (isCut) => page.waitForTimeout(isCut ? 15_000 : 5_000));
     await take("first-experiment-fault");

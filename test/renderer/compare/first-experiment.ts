@@ -1,12 +1,12 @@
 /** The clicks of the experiment in docs/guides/break-and-measure.md, for its test and its pictures. */
 import type { Locator, Page } from "playwright-core";
 import { click, inToolbar, partition } from "../guides/reader.ts";
-import { loadMenu, outlineRow } from "../shell/ways.ts";
+import { loadMenu } from "../shell/ways.ts";
 
 export const settingsForm = (page: Page): Locator => page.getByRole("dialog", { name: "Try other settings" });
 export const settingsTable = (page: Page): Locator => page.getByRole("main", { name: "Other settings" });
 
-/** As far as the fault table. `wait` stands for the seconds that the reader lets pass before, during and after the cut. */
+/** As far as the verdict. `wait` stands for the seconds that the reader lets pass before, during and after the cut. */
 export async function cutUnderLoad(page: Page, wait: (isCut: boolean) => Promise<unknown>): Promise<void> {
   await inToolbar(page, "Real speed");
   await loadMenu(page).click();
@@ -14,17 +14,16 @@ export async function cutUnderLoad(page: Page, wait: (isCut: boolean) => Promise
   await wait(false);
   await partition(page);
   await wait(true);
-  await inToolbar(page, "Heal network");
+  await inToolbar(page, "End all faults");
   await wait(false);
-  await loadMenu(page).click();
-  await page.getByRole("menuitem", { name: "Stop the load" }).click();
-  await outlineRow(page, /nodes 4, 5 cut off/i).click();
-  await page.getByRole("rowheader", { name: "at nodes 4, 5" }).first().waitFor();
-  await page.getByRole("tab", { name: "Requests", selected: true }).waitFor();
+  await click(page, "Check this session");
+  await page.getByRole("heading", { name: "No acknowledged write was lost" }).waitFor();
 }
 
+export const phasesTable = (page: Page): Locator => page.getByRole("table", { name: "Phases" });
+
 export async function openSettings(page: Page): Promise<void> {
-  await click(page.locator("[data-details]"), "Try other settings…");
+  await click(page.getByRole("tabpanel"), "Try other settings…");
   await settingsForm(page).getByText("R 2, W 2 (yours)").waitFor();
 }
 

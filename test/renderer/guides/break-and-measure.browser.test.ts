@@ -4,6 +4,7 @@ import { expect, it } from "vitest";
 import {
   cutUnderLoad,
   openSettings,
+  phasesTable,
   settingsForm,
   settingsTable,
   simulateSettings,
@@ -51,8 +52,9 @@ const cellsOf = (table: Locator, name: string | RegExp) =>
 async function seeWhatAPartitionCosts(): Promise<void> {
   const { page } = real;
   await cutUnderLoad(page, (isCut) => moreResponses(isCut ? 60 : 5));
+  await phasesTable(page).getByRole("button", { name: "failed", exact: true }).click();
   for (const name of ["at nodes 1, 2, 3", "at nodes 4, 5"]) {
-    const [, during] = await cellsOf(details(), name);
+    const [, during] = await cellsOf(phasesTable(page), name);
     expect(Number.parseFloat(during!)).toBeGreaterThan(0);
   }
   const failure = await real
@@ -134,10 +136,11 @@ async function compareTheRecordings(): Promise<void> {
 async function killAndRecover(): Promise<void> {
   const { page, running } = real;
   await real.goTo("Lab");
+  await real.button("Back to the present").first().click();
+  await viewTab(page, "Overview").click();
   await write(page, "bread", { key: "cart", node: 1 });
   await written(page, "bread");
   await expect.poll(() => stored(running)).toEqual(["bread", "bread", "", "", "bread"]);
-  await viewTab(page, "Overview").click();
   await real.panel("ring").getByText("replicas: 2, 5, 1").waitFor();
   await onNode(page, "Kill", 2);
   await running.untilAlive(["node-1", "node-3", "node-4", "node-5"]);
@@ -170,48 +173,34 @@ async function killAndRecover(): Promise<void> {
 async function injectOtherFaults(): Promise<void> {
   const { page } = real;
   const onDisk = (item: string) => inMoreFaults(page, "Slow or break a disk", "node-3", item);
-  const faults: [row: RegExp, begin: () => Promise<void>, end: () => Promise<void>][] = [
+  const faults: [phase: RegExp, begin: () => Promise<void>][] = [
     [
-      /loss 25/,
+      /loss|lossy/,
       async () => {
         await inMoreFaults(page, "Block or slow links…");
         await typeOver(page.getByLabel("Lost, %"), "25\n");
       },
-      () => inToolbar(page, "Heal network"),
     ],
-    [/Disk of node-3: .*200/, () => onDisk("Slow its disk"), () => onDisk("Heal its disk")],
-    [
-      /node-3 lost its power/,
-      () => onDisk("Cut its power…").then(() => click(page, "Cut the power")),
-      () => onNode(page, "Restart", 3),
-    ],
-    [
-      /clock of node-4.*ahead/,
-      () => inMoreFaults(page, "Set a wall clock", "node-4", "5 seconds ahead"),
-      () => badges(page).click(),
-    ],
+    [/disk/, () => onDisk("Slow its disk")],
+    [/node-3 down/, () => onDisk("Cut its power…").then(() => click(page, "Cut the power"))],
+    [/clock/, () => inMoreFaults(page, "Set a wall clock", "node-4", "5 seconds ahead")],
   ];
   await openFromLoadMenu(page, "20");
-  for (const [, begin, end] of faults) {
+  for (const [phase, begin] of faults) {
     await moreResponses(20);
     await begin();
-    await badges(page).waitFor();
+    await phasesTable(page).getByRole("columnheader", { name: phase }).last().waitFor();
     await moreResponses(20);
-    await end();
+    await inToolbar(page, "End all faults");
     await badges(page).waitFor({ state: "detached" });
   }
   await openFromLoadMenu(page, "Stop the load");
-  for (const [row] of faults) {
-    await outlineRow(page, row).click();
-    const selected = page.getByRole("treeitem", { selected: true }).filter({ hasText: row });
-    await selected.getByRole("columnheader", { name: "during" }).waitFor();
-  }
 }
 
 async function keepTheResult(): Promise<void> {
   await openExport(real.page, "PDF…");
   const [first] = await exportedPages(real.page);
-  expect(first).toMatch(/nodes 4, 5 cut off/i);
+  expect(first).toMatch(/No acknowledged write was lost[^]*nodes 4, 5 cut off/i);
   expect(String((await savedScenario(real.page)).bytes)).toMatch(/partition[^]*kill[^]*milk[^]*restart/);
 }
 
@@ -225,19 +214,13 @@ async function watchARetryStorm(axe: Axe): Promise<void> {
     // Slow clicks lengthen the pause, and with it the time that the queues need to drain without retries.
     return moreResponses(phase === "during" ? 240 : 600 + 3 * ((await responses()) - atPause));
   });
-  await details().getByText("times its capacity").waitFor();
-  for (const text of ["Attempts per second", "capacity 100/s", "Longest queue of a node", "not CPU load"])
-    await view.getByText(text).waitFor();
+  for (const text of ["Attempts/s", "capacity 100/s", "not CPU load"]) await view.getByText(text).waitFor();
   await axe.look("chart", '[data-part="chart"]');
-  await view.getByRole("slider").press("Home");
-  await view.getByText(/^From 0.* 0 retries/).waitFor();
-  await view.getByText("Latency", { exact: true }).click();
-  await view.locator("[data-failures]").waitFor();
   await openSettings(page);
   await simulateSettings(page);
   const titles = await settingsTable(page).getByRole("columnheader").allTextContents();
-  const recoveries = await cellsOf(settingsTable(page), /^recovery/);
-  expect(titles.filter((_, column) => recoveries[column] !== "not recovered")).toEqual([
+  const recoveries = await cellsOf(settingsTable(page), /^recovery.*not recovered/);
+  expect(titles.filter((_, column) => !recoveries[column]!.startsWith("not recovered"))).toEqual([
     expect.stringContaining("no retries"),
     expect.stringContaining("retry budget"),
     expect.stringContaining("queue of 10"),

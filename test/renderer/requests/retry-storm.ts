@@ -1,7 +1,8 @@
 /** The clicks of the retry storm in docs/guides/break-and-measure.md, for its test and its pictures. */
 import type { Page } from "playwright-core";
+import { phasesTable } from "../compare/first-experiment.ts";
 import { inToolbar, onNode, typeOver } from "../guides/reader.ts";
-import { loadMenu, outlineRow } from "../shell/ways.ts";
+import { loadMenu } from "../shell/ways.ts";
 
 export async function openFromLoadMenu(page: Page, name: string): Promise<void> {
   await loadMenu(page).click();
@@ -25,10 +26,9 @@ export async function causeRetryStorm(
   await wait("before");
   for (const node of [4, 5]) await onNode(page, "Pause", node);
   await wait("during");
-  for (const node of ["node-4", "node-5"]) await inToolbar(page, `End: ${node} paused`);
+  await inToolbar(page, "End all faults");
   await wait("after");
   await loadMenu(page).click();
   await page.getByRole("menuitem", { name: "Stop the load" }).click();
-  await outlineRow(page, "node-5 paused").click();
-  await page.locator("[data-details]").getByText("had not recovered").waitFor();
+  await phasesTable(page).getByRole("cell", { name: "not recovered" }).waitFor();
 }
