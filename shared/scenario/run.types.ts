@@ -60,7 +60,7 @@ export type CallAnswer =
     };
 
 /**
- * Actions of the lab. A flap is sent as separate link changes. The world answers each id with `done` when the action
+ * Actions of the lab. A flap is sent as separate link changes, with `isFlapping`. The world answers each id with `done` when the action
  * has taken effect, or with the reason why it was not possible.
  */
 export type FaultAction = Action<keyof typeof labActions>;

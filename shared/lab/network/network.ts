@@ -91,7 +91,7 @@ export class Network {
   }
 
   /** Carries out an action of a scenario. Throws when it is not possible. */
-  act({ name, value }: NetworkAction): void {
+  act({ name, value, isFlapping }: NetworkAction & { readonly isFlapping?: true }): void {
     switch (name) {
       case "partition":
         return this.makePartition({ kind: "custom", groups: value.groups });
@@ -106,7 +106,7 @@ export class Network {
       case "clog":
         return this.#setMatching({ ...value, clogged: true });
       case "link":
-        return this.#setMatching(withoutAbsent(value));
+        return this.#setMatching(withoutAbsent(value), isFlapping);
       case "rule":
         return this.addRule(value);
       case "end-rule":
@@ -117,20 +117,27 @@ export class Network {
   }
 
   /** Changes one link, all links from or to a node, or all links. */
-  #setMatching({ from, to, ...change }: Partial<LinkFaults & { from: string; to: string }>): void {
+  #setMatching(
+    { from, to, ...change }: Partial<LinkFaults & { from: string; to: string }>,
+    flapping?: true,
+  ): void {
     for (const node of [from, to]) if (node !== undefined) this.#supervisor.get(node);
-    if (from !== undefined && to !== undefined) return this.setLinks([[from, to]], change);
+    if (from !== undefined && to !== undefined) return this.setLinks([[from, to]], change, flapping);
     const pairs = orderedPairs(this.#links.nodes).filter(([a, b]) => a === (from ?? a) && b === (to ?? b));
     this.setLinks(pairs, change);
   }
 
   /** Changes several links in the same way, and sends the table to the nodes once. */
-  setLinks(pairs: readonly (readonly [from: string, to: string])[], change: Partial<LinkFaults>): void {
+  setLinks(
+    pairs: readonly (readonly [from: string, to: string])[],
+    change: Partial<LinkFaults>,
+    flapping?: true,
+  ): void {
     // Checks all names first, so that either all links change or none.
     for (const [from, to] of pairs) this.#links.settings(from, to);
     for (const [from, to] of pairs) {
       this.#links.set(from, to, change);
-      this.#record(from, to);
+      this.#record(from, to, flapping);
     }
     this.#apply();
   }
@@ -275,8 +282,9 @@ export class Network {
     }
   }
 
-  #record(from: string, to: string): void {
-    this.#recorder.lab("link", { from, to, settings: faultsOf(this.#links.settings(from, to)) });
+  #record(from: string, to: string, flapping?: true): void {
+    const settings = faultsOf(this.#links.settings(from, to));
+    this.#recorder.lab("link", { from, to, settings, ...(flapping && { flapping }) });
   }
 
   #apply(): void {

@@ -184,7 +184,7 @@ export class Acts implements Performer {
     get(1, 1);
   }
 
-  #fault(action: FaultAction, done: Done): void {
+  #fault(action: FaultAction & { readonly isFlapping?: true }, done: Done): void {
     const { timers, cluster } = this.#options;
     this.hasHadFaults ||= !["note", "pace", "capacity", "zone-latency"].includes(action.name);
     if (action.name === "capacity") this.isLimited = action.value !== "off";
@@ -221,8 +221,8 @@ export class Acts implements Performer {
         failed ??= error;
         if (--open === 0) turned(failed);
       };
-      this.#fault({ name: "link", value: { from, to, blocked } }, oneDone);
-      this.#fault({ name: "link", value: { from: to, to: from, blocked } }, oneDone);
+      this.#fault({ name: "link", value: { from, to, blocked }, isFlapping: true }, oneDone);
+      this.#fault({ name: "link", value: { from: to, to: from, blocked }, isFlapping: true }, oneDone);
     };
     /** A link of a node that is gone cannot flap any more. */
     const stopOnError: Done = (error) => {

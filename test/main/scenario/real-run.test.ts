@@ -173,6 +173,7 @@ describe("acts", () => {
         - operations: { outcome: ok, at-least: 6 }
     `);
     expectHolds(result.verdict);
+    expect(result.record.events.filter(({ detail }) => detail?.["flapping"] === true)).not.toEqual([]);
     const acts = new Set(labActs(result).map(({ name }) => name));
     const wanted =
       "kill pause resume stop restart wipe node-added node-removed clock link partition heal rule end-rule note";

@@ -17,7 +17,7 @@ spec:
     seccompProfile: { type: RuntimeDefault }
   containers:
     - name: results
-      image: lightcone:0.10.3
+      image: lightcone:0.10.4
       command: [sleep, infinity]
       workingDir: /hunts
       resources:

@@ -40,6 +40,8 @@ function accountOf(eventLog: EventLog) {
   const cells = (label: string) => lines.find((line) => line.label === label)!.cells;
   return {
     notes,
+    phases: phasesIn(eventLog),
+    impacts: outlineOf(eventLog).rows.flatMap(({ impact }) => impact ?? []),
     names: columns.map(({ name }) => name),
     cells,
     texts: (label: string) => cells(label).map(({ text }) => text),
@@ -203,6 +205,22 @@ it.each([
   expect(conditions.filter((each) => each.startsWith("capacity"))).toEqual(
     times.map((time) => `capacity 2 requests/s per node, queue of 2,000${time}`),
   );
+});
+
+// The heal meets the slow flap while its link is blocked, and the fast one while it is open.
+it.each(["700ms", "130ms"])("a link that flaps every %s is one fault", (turn) => {
+  const run = play(`
+cluster: { nodes: 3 }
+network: { latency: { min: 1ms, max: 3ms } }
+load: { rate: 10, for: 6s }
+steps:
+  - { at: 1s, do: { flap: { from: node-1, to: node-2, up: ${turn}, down: ${turn} } } }
+  - { at: 4330ms, do: { heal: cuts } }`);
+  expect(run.phases.map(({ name, begunBy }) => `${name}: ${begunBy.join()}`).slice(1)).toEqual([
+    "node-1 ↔ node-2 flapping: fault",
+    "normal: fault-end",
+  ]);
+  expect(run.impacts).toHaveLength(1);
 });
 
 it("a spike of the load gets a row and keeps its phases in a replay, and slow motion before the first request gets no warning", async () => {
