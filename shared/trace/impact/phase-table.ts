@@ -56,8 +56,10 @@ const blank = plain("");
 export const failedLaterLabel = "failed only after the next change";
 
 function describeWhen({ startMs, from, to }: Phase): string {
-  const ms = Math.round(startMs / 100) * 100;
-  const start = `from ${elapsed(ms, ms % 1_000 === 0 || ms >= 10_000 ? 1_000 : 100)}`;
+  const tenths = Math.round(startMs / 100) * 100;
+  // Later times are rounded down, like those of the outline.
+  const ms = tenths < 10_000 ? tenths : Math.max(10_000, startMs - (startMs % 1_000));
+  const start = `from ${elapsed(ms, ms % 1_000 === 0 ? 1_000 : 100)}`;
   return to === null ? start : `${start}, for ${describeRecoveryMs(to - from)}`;
 }
 
@@ -116,6 +118,7 @@ function rowsOf(phases: readonly Phase[]): PhaseRow[] {
   const recoveries = phases.map(recoveryCell);
   return [
     unfolding("failed", failedCell),
+    recoveries.some(({ text }) => text !== "") && { label: "recovery", cells: recoveries, parts: [] },
     some(({ failedLater }) => failedLater > 0) &&
       row(failedLaterLabel, ({ failedLater }, { to }) =>
         to === null ? blank : plain(withCommas(failedLater)),
@@ -140,7 +143,6 @@ function rowsOf(phases: readonly Phase[]): PhaseRow[] {
         some((each) => each.anomalies[kind] > 0 || (kind === "stale read" && each.findsStaleReads)),
       )
       .map(([kind, label]) => row(label, ({ anomalies }) => bad(anomalies[kind]))),
-    recoveries.some(({ text }) => text !== "") && { label: "recovery", cells: recoveries, parts: [] },
   ].filter((each) => each !== false);
 }
 
