@@ -25,7 +25,9 @@ function showResult(before: string | undefined, session: LabStore["session"], lo
   const row = latestCheck(currentOutline());
   if (row === undefined || row.id === before)
     return void (looks < looksMax && setTimeout(() => showResult(before, session, looks + 1), lookMs));
-  state.openInspector(false);
+  // An enlarged table of phases stays beside the verdict.
+  const isBeside = state.place === "lab" && state.enlarged === "view" && !state.hidden.inspector;
+  if (!isBeside) state.openInspector(false);
   showRow(row);
 }
 
