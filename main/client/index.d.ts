@@ -2061,46 +2061,69 @@ export interface CheckResults {
 }
 
 export type CheckResult = {
-  verdict: "holds" | "unknown" | "violated";
-  requests: number;
-  failed: number;
-  stillFailing?: Flat<{ requests: number; failed: number } & {}>;
-  findings: readonly Flat<
-    {
-      about: "deletes" | "history" | "reads" | "replicas" | "siblings" | "values" | "writes";
-      verdict: "allowed" | "holds" | "unknown" | "violated";
-      examined: number;
-      found: number;
-      events: readonly number[];
-    } & {
-      cause?: "disks" | "hints" | "last-write-wins" | "local reads" | "quorums" | "tombstones";
-      model?: string;
-      summary?: string;
-      place?: Flat<{ from: number; to: number } & { key?: string; isStrong?: true }>;
-    }
-  >[];
-  unchecked: readonly Flat<
-    {
-      reason: "earlier writes" | "strategy" | "tombstones" | "too many requests" | "unrecorded writes";
-      keys: readonly string[];
-      count: number;
-    } & {}
-  >[];
-  obstacles: readonly Flat<
-    {
-      reason:
-        | "disturbed"
-        | "down"
-        | "gap"
-        | "joined"
-        | "no checker"
-        | "no evidence"
-        | "too long"
-        | "unread"
-        | "unsettled";
-    } & { node?: string; message?: string }
-  >[];
-  hasQuorumKeys?: true;
+  readonly verdict: "holds" | "violated" | "unknown";
+  /** The session's requests, without the check's own reads. */
+  readonly requests: number;
+  readonly failed: number;
+  /** Present if some of the last requests before the check failed. */
+  readonly stillFailing?: { readonly requests: number; readonly failed: number };
+  readonly findings: readonly CheckFinding[];
+  readonly unchecked: readonly UncheckedKeys[];
+  /** Why the verdict is not "holds", apart from the findings. */
+  readonly obstacles: readonly CheckObstacle[];
+  /** Some keys use quorums, which do not promise linearizability. */
+  readonly hasQuorumKeys?: true;
+};
+
+export type CheckFinding = {
+  /**
+   * "writes": acknowledged writes that are lost. "deletes": deleted values that are back. "reads": stale reads.
+   * "values": reads whose values no writes explain. "replicas": keys whose replicas differ. "siblings": keys that have
+   * several values. "history": the requests under a `model`.
+   */
+  readonly about: "writes" | "deletes" | "reads" | "values" | "replicas" | "siblings" | "history";
+  /** "allowed": it has happened, and `cause` allows it. */
+  readonly verdict: "holds" | "allowed" | "violated" | "unknown";
+  /** So many were `found` among those that were `examined`. For "siblings", the latter counts the session's conflicts. */
+  readonly examined: number;
+  readonly found: number;
+  readonly cause?: "last-write-wins" | "quorums" | "disks" | "hints" | "tombstones" | "local reads";
+  readonly model?: string;
+  /** A sentence about the first case. */
+  readonly summary?: string;
+  /** The evidence: the ids of the events of the first case, or of an example if nothing was found. */
+  readonly events: readonly number[];
+  /** Where they are, for a reader that has not loaded them. */
+  readonly place?: {
+    readonly key?: string;
+    readonly isStrong?: true;
+    readonly from: number;
+    readonly to: number;
+  };
+};
+
+export type UncheckedKeys = {
+  /** "tombstones": only the reads of these keys were left out. "strategy": no checker supports their writes. */
+  readonly reason: "earlier writes" | "unrecorded writes" | "too many requests" | "strategy" | "tombstones";
+  /** The first few of `count` keys. */
+  readonly keys: readonly string[];
+  readonly count: number;
+};
+
+export type CheckObstacle = {
+  readonly reason:
+    | "down"
+    | "gap"
+    | "unsettled"
+    | "unread"
+    | "disturbed"
+    | "joined"
+    | "no checker"
+    | "no evidence"
+    | "too long";
+  readonly node?: string;
+  /** The error of a node or a request. */
+  readonly message?: string;
 };
 
 export interface HandResults {
