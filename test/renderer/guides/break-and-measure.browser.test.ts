@@ -136,7 +136,6 @@ async function compareTheRecordings(): Promise<void> {
 async function killAndRecover(): Promise<void> {
   const { page, running } = real;
   await real.goTo("Lab");
-  await real.button("Back to the present").first().click();
   await viewTab(page, "Overview").click();
   await write(page, "bread", { key: "cart", node: 1 });
   await written(page, "bread");
