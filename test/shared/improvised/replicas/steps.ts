@@ -215,6 +215,7 @@ export const withoutStep = {
   "they are about another cluster": /^(cluster\.(new|join|cancelJoin|delete)|hand\.(continue|answer))$/,
   "they are for other kinds of node": /^(node\.call|clients\.locate|link\.reset|answers\.lose)$/,
   "they need zones, and have the effects of the commands on nodes and links": /^zone\./,
+  "they combine the commands on nodes, links and data": /^(faults|check)\./,
 };
 
 export const drawStep = (draw: Draw, among: readonly StepName[]): StepName =>
