@@ -74,6 +74,8 @@ function viewOfSelection(state: LabStore): "chart" | "story" | null {
   }
   if (!followsLoad) return "story";
   if (row?.kind === "load") return "chart";
+  // A pass stands beside the table, until one of its lines is chosen.
+  if (row?.check?.verdict === "holds" && state.subject?.request == null) return null;
   return event !== null || state.subject?.key != null ? "story" : null;
 }
 
@@ -81,7 +83,9 @@ function followSelection(state: LabStore, before: LabStore): void {
   if (isMoving) return;
   const hasChosen = state.view !== before.view || state.enlarged !== before.enlarged;
   if (hasChosen || state.session !== before.session) [followsLoad, isAutomatic] = [false, false];
-  const isSameKey = !followsLoad || state.subject?.key === before.subject?.key;
+  const isSameKey =
+    !followsLoad ||
+    (state.subject?.key === before.subject?.key && state.subject?.request === before.subject?.request);
   const isSame =
     isSameKey && state.subject?.row === before.subject?.row && selectedId(state) === selectedId(before);
   if (isSame || !isFree(state)) return;
