@@ -10,7 +10,7 @@ import { savedScenario } from "../../../../shared/formats/saved-scenario/saved-s
 import { pagesOf } from "../../../../shared/pictures/handouts/episodes/pages.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { Causality } from "../../../../shared/trace/order/causality.ts";
-import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
+import { factsOf, outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { checkSentences, describeCheck } from "../../../../shared/trace/words/check.ts";
 import { sweepOver, sweepSeeds } from "../../../sweep.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
@@ -32,6 +32,8 @@ describe.each(sweepOver(Object.keys(variants) as VariantName[], 2))("a correct c
     for (const { cause } of result.findings) if (cause) expect(variants[name].allows).toContain(cause);
     const { counts } = outlineOf(EventLog.of(lab.recorded()));
     expect(result).toMatchObject({ requests: counts.requests, failed: counts.failed });
+    const conflicts = factsOf(EventLog.of(lab.recorded())).filter(({ kind }) => kind === "conflict");
+    expect(result.findings.find(({ about }) => about === "siblings")?.examined ?? 0).toBe(conflicts.length);
     if (counts.losses > 0) expect(describeCheck(result).outcome).toBe("allowed loss");
   });
 });
@@ -89,9 +91,25 @@ it.each([
   expect(describeCheck(result).headline.startsWith("No acknowledged write was lost")).toBe(w === 2);
 });
 
+it("does not call a write acknowledged if its client had given up", async () => {
+  const lab = await started();
+  await lab.call("load.set", { running: true, opsPerSecond: 10, to: "all" });
+  await lab.pass(1_000);
+  await lab.call("node.pause", { node: "node-2" });
+  await lab.pass(3_000);
+  await lab.call("node.clock", { node: "node-3", offset: 1_000 });
+  await lab.pass(11_000);
+  const result = await checked(lab);
+  const [writes, reads] = result.findings;
+  expect(result.failed).toBeGreaterThan(5);
+  expect(writes!.examined + reads!.examined).toBe(lab.state().load.ok);
+  const pause = outlineOf(EventLog.of(lab.recorded())).rows.find(({ title }) => title === "node-2 paused");
+  expect(pause!.impact!.figure).toMatch(/^[1-9]\d* failed later$/);
+});
+
 it("takes siblings for two writes that were kept", async () => {
   expect(said(await checkedConflict())).toMatch(
-    /All 2 acknowledged writes were kept.* 1 key still has siblings/,
+    /All 2 acknowledged writes were kept.* 1 conflict; 1 key still has siblings/,
   );
 });
 
