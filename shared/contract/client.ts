@@ -47,12 +47,14 @@ interface PendingCall {
   readonly cancelTimeout: () => void;
 }
 
-/** They start or end processes, or write many keys, and the host tells of each while they last. */
+/** They start or end processes, write many keys or read a whole recording. The host sends other frames meanwhile. */
 const lasting: readonly CommandName[] = [
   "check.run",
   "cluster.new",
   "cluster.join",
   "cluster.resume",
+  "experiment.plan",
+  "experiment.start",
   "faults.end",
   "hand.continue",
   "hand.steps",
