@@ -2,6 +2,7 @@
 import type { Experiment } from "../../contract/experiment.ts";
 import { clusterPhrases } from "../../explain/episodes/summary.ts";
 import { showsSimulation } from "../../simulation/network.ts";
+import { listed } from "../../text/listed.ts";
 import { counted } from "../../text/phrases.ts";
 import { clusterIn, isStore } from "../../trace/cluster.ts";
 import { type Both, sides } from "../../trace/compare/comparison.ts";
@@ -63,10 +64,18 @@ export function experimentTable(experiment: Experiment): SideBySide {
     ),
   );
   const played = counted(requests, "request") + (hasFaults ? " and the same faults" : "");
+  const redrawn = experiment.columns.filter(({ change }) => /(^|,)\s*(nodes|load\.rate)=/.test(change));
+  const same = redrawn.length === 0 ? `The same ${played}` : hasFaults ? "The same faults" : "One workload";
+  const redrawing = `The load was drawn anew for ${listed(redrawn.map(({ label }) => label))}.`;
   return sideBySide(columns, {
-    headline: `The same ${played}, under ${counted(experiment.columns.length, "setting")}`,
+    headline: `${same}, under ${counted(experiment.columns.length, "setting")}`,
     conditions: [name, ...conditions, ...(isMixed ? [] : ["all simulated"]), describeSeeds(experiment)],
-    notes: [modelNote, ...(experiment.seeds > 1 ? [seedsNote] : []), ...leftOut],
+    notes: [
+      modelNote,
+      ...(redrawn.length > 0 ? [redrawing] : []),
+      ...(experiment.seeds > 1 ? [seedsNote] : []),
+      ...leftOut,
+    ],
   });
 }
 

@@ -96,7 +96,9 @@ const failedCell: Read<Counted> = ({ requests, failed, failedLater }, phase) => 
 
 /** Most rows appear only if a phase has something to say in them. */
 function rowsOf(phases: readonly Phase[]): PhaseRow[] {
-  const parts = partsIn(phases);
+  const all = partsIn(phases);
+  // A side that is named like a node would repeat the row of that node.
+  const parts = all.filter((part) => all.findLast(({ name }) => name === part.name)!.kind === part.kind);
   const some = (has: (figures: PhaseFigures) => boolean): boolean =>
     phases.some(({ figures }) => figures !== null && has(figures));
   const row = (label: string, read: Read<PhaseFigures>): PhaseRow => ({

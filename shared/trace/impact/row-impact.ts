@@ -78,7 +78,9 @@ function impactOf({ during, after, isLast, isFault }: Course): RowImpact {
       ? [describeRecovery(after!.phase, isFault ? "the fault ended" : "the next change", isLast)!]
       : []),
   ];
-  const share = figureOf(isCostly ? tally : { ...tally, failed: 0 }, after === during);
+  // They failed only after the next change, so either change may have caused that.
+  const isOpen = !isCostly && tally.failed > 0;
+  const share = isOpen ? `${withCommas(tally.failed)} failed later` : figureOf(tally, after === during);
   const isUnexplained = isAlreadyFailing && !during.followsFault;
   return {
     figure: isUnexplained ? "already failing" : isDown ? "not recovered" : share,

@@ -73,6 +73,21 @@ const titleOf = (...lengths: (number | null)[]) => tableOf(lengths.map(lasting))
 const seeds = (...failed: number[]) => failed.map((count) => run(["B down", count]));
 
 describe("the table of an experiment", () => {
+  it.each(["load.rate=10", "w=1,nodes=6"])("does not call the requests the same with %s", (change) => {
+    const runs = seeds(9).map((each) => ({ ...each, seed: 1 }));
+    const columns = ["", change].map((each) => ({ label: each || "W 1", change: each, runs }));
+    const table = experimentTable({
+      name: "",
+      requests: 200,
+      conditions: [],
+      leftOut: [],
+      seeds: 1,
+      columns,
+    });
+    expect(table.headline).toBe("The same faults, under 2 settings");
+    expect(table.notes).toContain(`The load was drawn anew for ${change}.`);
+  });
+
   it("gives the range over the seeds, with its conditions and notes", () => {
     const table = tableOf(seeds(40, 9, 20), seeds(80, 80, 80));
     expect(table.headline).toBe("The same 200 requests and the same faults, under 2 settings");
