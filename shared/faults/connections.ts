@@ -212,6 +212,7 @@ export const connectionFaults = {
           sentence: (_, loss) => `The lab began to ${describeAnswerLoss(loss)}.`,
           flag: (_, loss) => `lose responses${waysText(loss)}`,
           outline: ({ id }) => ({ begins: `answers ${id}` }),
+          phase: "responses lost",
         },
         "end-answer-loss": {
           sentence: () => "The lab stopped losing responses.",

@@ -99,6 +99,8 @@ export interface FaultEvent<Detail = object> {
   flag?(node: string, detail: Detail): string;
   /** The names of the faults that it begins and ends in the outline. `id` is that of the event. */
   outline?(detail: Detail, id: number): { readonly begins?: string; readonly ends?: readonly string[] };
+  /** How a phase names the fault that it begins. Only for one that has no band on the timeline. */
+  readonly phase?: string;
   /**
    * For a setting of one part of a node. It lasts until the next event of this name about the node, or until the node
    * is removed. Its chip reads "node-2: clock 5 s ahead". `how` returns "" when the part is sound again.

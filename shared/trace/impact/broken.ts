@@ -17,8 +17,8 @@ export interface Cluster {
 export interface OtherFaults {
   /** Ordered pairs, "a>b". */
   readonly flapping: readonly string[];
-  /** The ids of the faults that make real servers lose responses. */
-  readonly answerLosses: readonly number[];
+  /** Those that only their rows of the fault table describe. */
+  readonly named: readonly { readonly key: string; readonly label: string }[];
 }
 
 export const unbroken: Broken = { keys: [], labels: [], sides: [], unavailable: [] };
@@ -57,7 +57,7 @@ function sidesOf(faults: readonly Fault[], stopped: readonly Required<Side>[], {
 
 export function brokenBy(
   faults: readonly Fault[],
-  { flapping, answerLosses }: OtherFaults,
+  { flapping, named }: OtherFaults,
   cluster: Cluster,
 ): Broken {
   const stopped = ["down", "paused"].flatMap((remark) => {
@@ -68,13 +68,13 @@ export function brokenBy(
     keys: [
       ...faults.flatMap(keysOf),
       ...flapping.map((link) => `${link} flapping`),
-      ...answerLosses.map((id) => `answers ${id}`),
+      ...named.map(({ key }) => key),
     ],
     labels: [
       ...stopped.map(({ nodes, remark }) => `${describeNodes(nodes, cluster)} ${remark}`),
       ...faults.filter((fault) => stateOf(fault) === null).map(faultLabel),
       ...(flapping.length > 0 ? [`${linksLabel(flapping)} flapping`] : []),
-      ...(answerLosses.length > 0 ? ["responses lost"] : []),
+      ...new Set(named.map(({ label }) => label)),
     ],
     sides: sidesOf(faults, stopped, cluster),
     unavailable: stopped.flatMap(({ nodes }) => nodes).sort(naturalOrder),

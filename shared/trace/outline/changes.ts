@@ -7,6 +7,7 @@
  */
 import type { RecordedEvent } from "../../events/event.ts";
 import { type DetailOf, detailOf, fieldOf, isLab, typed } from "../../events/typed.ts";
+import { faultEvent } from "../../faults/table.ts";
 import type { TimeMs } from "../../ids.ts";
 import { capacityIn, describeQueue, queueMax } from "../../overload/capacity.ts";
 import { clientIn, describeClient } from "../../overload/client-settings.ts";
@@ -78,7 +79,7 @@ export class Changes {
     this.#starts = journal.table();
     this.#starts.set(0, { ...inForce, from: first.at, changes: [] });
     this.#inForce = journal.cell<InForce>(inForce);
-    this.#others = journal.cell<OtherFaults>({ flapping: [], answerLosses: [] });
+    this.#others = journal.cell<OtherFaults>({ flapping: [], named: [] });
     this.#zones = journal.table();
     this.#network = journal.cell<readonly object[]>([]);
     this.#isByHand = journal.cell(false);
@@ -182,7 +183,7 @@ export class Changes {
   #followOthers(event: RecordedEvent): boolean {
     const { name, detail } = typed(event);
     const before = this.#others.value;
-    let { flapping, answerLosses } = before;
+    let { flapping, named } = before;
     if (name === "link" && detail.flapping === true) flapping = [...new Set([...flapping, linkOf(detail)])];
     // A heal records each link that it opens, after its own event.
     else if (name === "heal") flapping = flapping.filter((link) => this.#isBlocked(link));
@@ -190,11 +191,13 @@ export class Changes {
       flapping = flapping.filter((link) => link !== linkOf(detail) || this.#isBlocked(link));
     else if (name === "node-removed")
       flapping = flapping.filter((link) => !link.split(">").includes(detail.node ?? ""));
-    else if (name === "lose-answers") answerLosses = [...answerLosses, detail.id ?? 0];
-    else if (name === "end-answer-loss")
-      answerLosses = answerLosses.filter((id) => !detail.ids?.includes(id));
-    if (isSameJson(before, { flapping, answerLosses })) return false;
-    this.#others.value = { flapping, answerLosses };
+    const row = faultEvent(event.name);
+    const { begins, ends } = row?.outline?.(detail ?? {}, event.id) ?? {};
+    if (begins !== undefined && row!.phase !== undefined)
+      named = [...named, { key: begins, label: row!.phase }];
+    if (ends !== undefined) named = named.filter(({ key }) => !ends.includes(key));
+    if (isSameJson(before, { flapping, named })) return false;
+    this.#others.value = { flapping, named };
     return true;
   }
 

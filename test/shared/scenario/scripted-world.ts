@@ -108,6 +108,8 @@ export class ScriptedWorld {
         break;
       case "request":
         throw new RangeError("A scripted run has no retrying client.");
+      case "load":
+        break;
       case "played":
         throw new RangeError("A scripted run is never open.");
       case "observe":

@@ -52,7 +52,11 @@ function accountOf(eventLog: EventLog) {
 
 function play(text: string) {
   const { eventLog, record } = playedSource(parse(head + text) as ScenarioSource);
-  return { ...accountOf(eventLog), reported: () => retriedTiming(record, runHistory(record)).recovery };
+  return {
+    ...accountOf(eventLog),
+    eventLog,
+    reported: () => retriedTiming(record, runHistory(record)).recovery,
+  };
 }
 
 const noFailure: unknown = expect.stringMatching(/^0 of \d+$/);
@@ -260,4 +264,15 @@ it("a spike of the load gets a row and keeps its phases in a replay, and slow mo
   await lab.call("pace.set", { pace: "slow" });
   await lab.pass(8_000);
   expect(accountOf(EventLog.of(lab.recorded())).notes.join()).toContain("At real speed");
+});
+
+it("a fault that only the fault table describes has a phase, until its end", () => {
+  const { eventLog, phases } = play("\ncluster: { nodes: 3 }\nload: { for: 4s, rate: 10 }");
+  const [{ all }, { from }] = [eventLog, phases[0]!];
+  const acts = [
+    { name: "lose-answers", at: from + 1_500, detail: { id: 7 } },
+    { name: "end-answer-loss", at: from + 2_500, detail: { ids: [7] } },
+  ].map((act, seq) => ({ ...all[0]!, ...act, seq: 1e6 + seq }));
+  const events = [...all, ...acts].sort((a, b) => a.at - b.at).map((each, id) => ({ ...each, id: id + 1 }));
+  expect(accountOf(EventLog.of(events)).names).toEqual(["normal", "responses lost", "normal"]);
 });
