@@ -2073,6 +2073,8 @@ export type CheckResult = {
   readonly obstacles: readonly CheckObstacle[];
   /** Some keys use quorums, which do not promise linearizability. */
   readonly hasQuorumKeys?: true;
+  /** Some were judged only by their quorums. */
+  readonly hasCausalRequests?: true;
 };
 
 export type CheckFinding = {

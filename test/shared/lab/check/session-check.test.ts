@@ -107,6 +107,15 @@ it("does not call a write acknowledged if its client had given up", async () => 
   expect(pause!.impact!.figure).toMatch(/^[1-9]\d* failed later$/);
 });
 
+it.each(["causal", "eventual"] as const)(
+  "says if it has left out the sessions of %s requests",
+  async (consistency) => {
+    const lab = await started();
+    await lab.call("data.put", { node: "node-1", key: "cart", value: "milk", consistency });
+    expect(said(await checked(lab)).includes("causal sessions")).toBe(consistency === "causal");
+  },
+);
+
 it("takes siblings for two writes that were kept", async () => {
   expect(said(await checkedConflict())).toMatch(
     /All 2 acknowledged writes were kept.* 1 conflict; 1 key still has siblings/,
