@@ -3285,7 +3285,7 @@ export interface HuntFailure {
 
 /** What the runs of a hunt have checked. */
 export interface HuntChecks {
-  /** The runs that have recorded this. Real runs and those of earlier versions have not. */
+  /** The runs that have recorded this. Those of earlier versions have not. */
   readonly runs: number;
   /** The calls of clients in these runs, including retries and final reads. */
   readonly operations: number;

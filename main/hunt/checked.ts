@@ -1,4 +1,4 @@
-/** What the simulated runs of a hunt have checked, so that a hunt without a failure says what it has shown. */
+/** What the runs of a hunt have checked, so that a hunt without a failure says what it has shown. */
 import { isFault } from "../../shared/faults/table.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
@@ -25,7 +25,7 @@ export function checksOf(
 
 const nothing: HuntChecks = { runs: 0, operations: 0, expectations: [], randomFaults: [], fixedFaults: [] };
 
-/** A batch of real runs, or of an earlier version, adds nothing. */
+/** A batch of an earlier version adds nothing. */
 export function withBatch(
   sum: HuntChecks | undefined,
   { runs, operations, checks }: FinishedBatch,

@@ -70,7 +70,7 @@ export interface HuntProgress {
   readonly untested?: number;
   /** What the runs of an algorithm have reached. Before the final state, it may lack the latest runs. */
   readonly saw: Saw | null;
-  /** Absent on real processes. */
+  /** Absent before the first run. */
   readonly checked?: HuntChecks | undefined;
   /** Describes the failure that is being minimised; null when there is none. */
   readonly minimising: string | null;

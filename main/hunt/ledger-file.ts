@@ -93,7 +93,7 @@ const batchSchema = z.object({
   untested: whole.optional(),
   /** Only for an algorithm. */
   saw: coverageSchema.optional(),
-  /** Only for simulated runs: the calls of their clients. */
+  /** The calls of the clients. Earlier versions lack it. */
   operations: whole.optional(),
   /** It is the same for all seeds, so each thread writes it once. */
   checks: z

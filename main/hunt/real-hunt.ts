@@ -20,6 +20,7 @@ import type { ScenarioText } from "../scenario/kind-files.ts";
 import { workloadSourceOf } from "../scenario/locate-code.ts";
 import { type RealRunResult, runScenario } from "../scenario/real-run.ts";
 import { leaveRun, realRun } from "../scenario/run-folder.ts";
+import { checksIn, checksOf, withBatch } from "./checked.ts";
 import { copyRun, type FailedRun, failureNotesOf } from "./failed-run.ts";
 import { failureOf } from "./failure.ts";
 import { groupFailures } from "./groups.ts";
@@ -87,6 +88,7 @@ class RealHunt {
   readonly #loads = new Map<number, Seen[] | undefined>();
   #done: number;
   #untested: number;
+  #checked: HuntProgress["checked"];
   /** The verdicts of this process's runs. */
   readonly #verdicts: RunVerdict["verdict"][] = [];
 
@@ -96,6 +98,7 @@ class RealHunt {
     this.#queue = new SeedQueue(options, ledger.batches);
     this.#done = ledger.batches.reduce((sum, { runs }) => sum + runs, 0);
     this.#untested = untestedIn(ledger.batches);
+    this.#checked = checksIn(ledger.batches);
     if (options.failed !== undefined) this.#adopt(options.failed);
   }
 
@@ -202,7 +205,18 @@ class RealHunt {
       this.#ledger.failure({ ...failure, ...(real && { real }) });
     }
     const untested = Number(isUntestedPass(faultsIn(result.record), result.verdict));
-    this.#ledger.done({ first: seed, last: seed, runs: 1, reached: {}, ...(untested > 0 && { untested }) });
+    const isFirstWhole = result.verdict.broken === null && (this.#checked?.expectations.length ?? 0) === 0;
+    const batch = {
+      first: seed,
+      last: seed,
+      runs: 1,
+      reached: {},
+      operations: result.record.calls.length,
+      ...(isFirstWhole && { checks: checksOf(scenario, result.verdict) }),
+      ...(untested > 0 && { untested }),
+    };
+    this.#ledger.done(batch);
+    this.#checked = withBatch(this.#checked, batch);
     this.#untested += untested;
     this.#done += 1;
     this.#verdicts.push(result.verdict.verdict);
@@ -312,6 +326,7 @@ class RealHunt {
       reached: {},
       untested: this.#untested,
       saw: null,
+      checked: this.#checked,
       minimising: null,
     };
   }

@@ -8,7 +8,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Command, Option } from "commander";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { isOnlyReal } from "../../../shared/scenario/only-real.ts";
-import { describeChecks } from "../../../shared/text/hunt-checks.ts";
 import { plural } from "../../../shared/text/phrases.ts";
 import { autoShard, earlierArray, type FoundShard } from "../../hunt/auto-shard.ts";
 import { usableCores } from "../../hunt/cores.ts";
@@ -36,6 +35,7 @@ import {
   aboutGroups,
   againLines,
   batchCodes,
+  checkedLines,
   casesOf,
   failedText,
   failureText,
@@ -510,12 +510,6 @@ function seedLines(outcome: Outcome): string[] {
   return more > 0 ? [...lines, `and ${plural(more, "more seed")}: ${join(folder, ledgerName)}`] : lines;
 }
 
-function checkedLines({ checked }: HuntProgress): string[] {
-  if (checked === undefined) return [];
-  const lines = [...describeChecks(checked), ...checked.expectations.map((words) => `holds: ${words}`)];
-  return ["the hunt checked:", ...lines.map((line) => `  ${line}`)];
-}
-
 function outcomeLines(outcome: Outcome, flags: HuntFlags): string[] {
   const { resumeOrBegin, collect } = flags;
   const { progress, groups, ended, shard, folder, named, page, leading } = outcome;
@@ -526,7 +520,7 @@ function outcomeLines(outcome: Outcome, flags: HuntFlags): string[] {
     ? [...groupLines(groups, ({ example }) => runLines(outcome, example)), aboutGroups]
     : seedLines(outcome);
   // An algorithm has its own account, of what the hunt saw.
-  if (failures.length === 0 && progress.saw === null) lines.push(...checkedLines(progress));
+  if (failures.length === 0 && progress.saw === null) lines.push(...checkedLines(progress.checked));
   const paths = Object.entries(reached).toSorted((a, b) => a[1] - b[1]);
   if (paths.length > 0) {
     lines.push(`rare paths reached (runs of ${done}):`);

@@ -2,6 +2,7 @@
 import { join, resolve } from "node:path";
 import { plural } from "../../../shared/text/phrases.ts";
 import { taskOf } from "../../hunt/auto-shard.ts";
+import { checksIn } from "../../hunt/checked.ts";
 import { fillCommand, gapSeedsText, unknownScenario } from "../../hunt/describe-gap.ts";
 import type { LedgerContents } from "../../hunt/ledger-file.ts";
 import { type Gap, type MergedHunt, scenarioOf } from "../../hunt/merge.ts";
@@ -13,6 +14,7 @@ import {
   againLines,
   batchCodes,
   casesOf,
+  checkedLines,
   failedText,
   groupLines,
   moreLines,
@@ -69,6 +71,7 @@ export function runMerge(
     ...leadingLines(leading),
     ...failureLines(report),
     ...gapLines(report),
+    ...(merged.failures.length === 0 && merged.saw === null ? checkedLines(checksIn(merged.batches)) : []),
     ...sawLines(merged, merged.gaps.length > 0),
     ...remarkLines(report, version),
     ...huntEnding({

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { isOnlyReal } from "../../../shared/scenario/only-real.ts";
 import { huntsRarePaths, takesRarePaths } from "../../../shared/scenario/rare-paths.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
+import { describeChecks, type HuntChecks } from "../../../shared/text/hunt-checks.ts";
 import { plural, shrunkCount } from "../../../shared/text/phrases.ts";
 import { shellWord } from "../../files/path.ts";
 import { codeFlag } from "../../hunt/describe-gap.ts";
@@ -148,3 +149,10 @@ export const againLines = (failure: Failure, small: MinimisedFailure | null, hun
   [...sizeTexts(small, hunted), `again: ${commandOfFailure(failure, small, hunted)}`].map(
     (line) => `  ${line}`,
   );
+
+/** For a hunt without a failure. */
+export function checkedLines(checked: HuntChecks | undefined): string[] {
+  if (checked === undefined) return [];
+  const lines = [...describeChecks(checked), ...checked.expectations.map((words) => `holds: ${words}`)];
+  return ["the hunt checked:", ...lines.map((line) => `  ${line}`)];
+}

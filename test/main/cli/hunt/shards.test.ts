@@ -84,6 +84,7 @@ describe("shards and their merge", () => {
     });
     const merges = ["held", "unjudged"].map((folder) => lightcone(`hunt merge ${folder}`));
     expect(merges.map(({ status }) => status)).toEqual([0, 4]);
+    expect(merges.map(({ stdout }) => /the hunt checked:\n +1 run made/.test(stdout))).toEqual([true, false]);
   });
 
   it("leave the name merge to a scenario, when no folder follows it", () => {
