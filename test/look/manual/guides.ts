@@ -1,5 +1,5 @@
 /** A conflict in the export dialog, a restart with its recovery, and a retry storm, as the guides make them. */
-import { causeRetryStorm } from "../../renderer/requests/retry-storm.ts";
+import { causeRetryStorm, pauseInStorm } from "../../renderer/requests/retry-storm.ts";
 import { outlineRow } from "../../renderer/shell/ways.ts";
 import { cutOffTwo, write } from "../../renderer/timeline/story/by-hand.ts";
 import type { Scene } from "./scenes.ts";
@@ -29,7 +29,9 @@ export const retryStorm: Scene = {
   size: [1366, 768],
   async play({ page, take }) {
     const seconds = { before: 10, during: 8, after: 30 };
-    await causeRetryStorm(page, (phase) => page.waitForTimeout(1_000 * seconds[phase]));
+    await causeRetryStorm(page, () =>
+      pauseInStorm(page, (phase) => page.waitForTimeout(1_000 * seconds[phase])),
+    );
     // The last requests end with their last retry.
     await page.waitForTimeout(7_000);
     await take("retry-storm");

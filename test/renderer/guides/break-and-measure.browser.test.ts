@@ -204,14 +204,19 @@ async function keepTheResult(): Promise<void> {
 }
 
 async function watchARetryStorm(axe: Axe): Promise<void> {
-  const { page } = real;
+  const { page, running } = real;
   const view = real.panel("chart");
   await newCluster(page);
-  let atPause = 0;
-  await causeRetryStorm(page, async (phase) => {
-    if (phase === "before") return moreResponses(120).then(async () => (atPause = await responses()));
-    // Slow clicks lengthen the pause, and with it the time that the queues need to drain without retries.
-    return moreResponses(phase === "during" ? 240 : 600 + 3 * ((await responses()) - atPause));
+  // On a busy machine, clicks would lengthen the pause without a bound, and with it all the simulated runs.
+  await causeRetryStorm(page, async () => {
+    await moreResponses(120);
+    const atPause = await responses();
+    for (const node of ["node-4", "node-5"]) await running.call("node.pause", { node });
+    await moreResponses(240);
+    await running.call("faults.end", {});
+    // Without retries, the queues need this long to drain.
+    await moreResponses(600 + 3 * ((await responses()) - atPause));
+    await running.call("load.set", { running: false });
   });
   for (const text of ["Attempts/s", "capacity 100/s", "not CPU load"]) await view.getByText(text).waitFor();
   await axe.look("chart", '[data-part="chart"]');

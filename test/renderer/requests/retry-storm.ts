@@ -9,11 +9,21 @@ export async function openFromLoadMenu(page: Page, name: string): Promise<void> 
   await page.getByRole("menu").getByText(name, { exact: true }).click();
 }
 
-/** `wait` stands for the seconds that the reader lets pass. */
-export async function causeRetryStorm(
+/** The guide's last steps. `wait` stands for the seconds that the reader lets pass. */
+export async function pauseInStorm(
   page: Page,
   wait: (phase: "before" | "during" | "after") => Promise<unknown>,
 ): Promise<void> {
+  await wait("before");
+  for (const node of [4, 5]) await onNode(page, "Pause", node);
+  await wait("during");
+  await inToolbar(page, "End all faults");
+  await wait("after");
+  await openFromLoadMenu(page, "Stop the load");
+}
+
+/** `pause` makes the incident under the load, and stops the load. */
+export async function causeRetryStorm(page: Page, pause: () => Promise<void>): Promise<void> {
   const form = page.getByRole("dialog");
   await inToolbar(page, "Real speed");
   await openFromLoadMenu(page, "Node capacity…");
@@ -23,12 +33,6 @@ export async function causeRetryStorm(
   await typeOver(form.getByLabel("Requests a second"), "60");
   await page.keyboard.press("Enter");
   await form.waitFor({ state: "detached" });
-  await wait("before");
-  for (const node of [4, 5]) await onNode(page, "Pause", node);
-  await wait("during");
-  await inToolbar(page, "End all faults");
-  await wait("after");
-  await loadMenu(page).click();
-  await page.getByRole("menuitem", { name: "Stop the load" }).click();
+  await pause();
   await phasesTable(page).getByRole("cell", { name: "not recovered" }).waitFor();
 }
