@@ -5,7 +5,7 @@ import type { ClientOutcome } from "../../shared/trace/impact/figures.ts";
 import { phaseTable } from "../../shared/trace/impact/phase-table.ts";
 import { eventfulOf, togetherMs } from "../../shared/trace/impact/phases.ts";
 import type { SessionChart } from "../../shared/trace/impact/sums.ts";
-import { currentOutline } from "../base/session/use-outline.ts";
+import { useOutline } from "../base/session/use-outline.ts";
 import { useLab } from "../base/store.ts";
 import { useSize } from "../base/ui/use-size.ts";
 import { describeWhole } from "./describe.ts";
@@ -21,10 +21,10 @@ const widths = { labels: 17.5, narrowLabels: 13, narrow: 62, phaseMin: 8.5 };
 const headHeight = 4.3;
 
 /** The time of the chosen row of the outline. */
-const useChosenAt = (): TimeMs | undefined =>
-  useLab(({ subject }) =>
-    subject?.row == null ? undefined : currentOutline().rows.find(({ id }) => id === subject.row)?.at,
-  );
+function useChosenAt(): TimeMs | undefined {
+  const [{ rows }, chosen] = [useOutline(), useLab(({ subject }) => subject?.row)];
+  return chosen == null ? undefined : rows.find(({ id }) => id === chosen)?.at;
+}
 
 /** Keeps the chosen phase in view. Without one, the view follows the newest phase until the user scrolls back. */
 function useScrolling(box: RefObject<HTMLElement | null>, axis: PhaseAxis | null, chosen?: PhaseBand) {
