@@ -13,7 +13,8 @@ import { eventsOfKey, eventsOfRequest, holdingsOf } from "../../../../trace/sear
 import { OutlineFold } from "../../../../trace/outline/fold.ts";
 import { isReply } from "../../../../trace/clients/requests.ts";
 import { KeyAttempts } from "./late-attempt.ts";
-import { detailOf } from "../../../../events/typed.ts";
+import { detailOf, isLab } from "../../../../events/typed.ts";
+import { keyAsked } from "../../../../trace/keys/requests.ts";
 
 export interface Acknowledged {
   readonly write: Write;
@@ -98,7 +99,10 @@ class KeyStory {
   #staleReads(): Map<number, number> {
     const eventLog = this.#eventLog;
     const fold = new OutlineFold(firstOfLab(eventLog) ?? eventLog.all[0]!);
-    fold.take([...new Set([...eventLog.lab, ...holdingsOf(eventLog), ...this.events])]);
+    const lab = eventLog.lab.filter(
+      (event) => !isLab(event, "client-request") || keyAsked(event) === this.#key,
+    );
+    fold.take([...new Set([...lab, ...holdingsOf(eventLog), ...this.events])]);
     const rows = fold.read().outline.rows.filter(({ kind }) => kind === "stale read");
     return new Map(rows.flatMap((row) => row.rows ?? row).map(({ events }) => [events[0]!, events[2]!]));
   }
