@@ -7,12 +7,13 @@ import { projectsOf } from "./test/projects.ts";
 import { ShortReporter } from "./test/reporter.ts";
 import { SmallFirstSequencer } from "./test/sequencer.ts";
 import { filesOf, ownFilesOf } from "./test/suites.ts";
-
-/** Simulations make many short-lived objects. With more room for them, they take about a twelfth less time. */
-const execArgv = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
+import { workerFlags as execArgv } from "./test/v8-flags.ts";
 
 /** `.ci/run` sets this. `quick` then runs all cases of its sweeps, and `sweeps` does not repeat them. */
 const isWhole = process.env["SWEEPS"] === "whole";
+
+/** Tests of processes often wait, so two cores have room for a third file. */
+const ofProcesses = { execArgv, maxWorkers: 3, sequence: { groupOrder: 1 } };
 
 /** A sequencer of our own would take the place of the one that shuffles. */
 const isShuffled = process.argv.some((word) => word.startsWith("--sequence.shuffle"));
@@ -43,10 +44,9 @@ export default defineConfig({
         testTimeout: 1_800_000,
         hookTimeout: 1_800_000,
       }),
-      // Tests of processes often wait, so two cores have room for a third file.
-      ...projectsOf("shipped", filesOf("shipped"), { maxWorkers: 3, sequence: { groupOrder: 1 } }),
-      ...projectsOf("real", filesOf("real"), { maxWorkers: 3, sequence: { groupOrder: 1 } }),
-      ...projectsOf("browser", filesOf("browser"), { maxWorkers: 3, sequence: { groupOrder: 1 } }),
+      ...projectsOf("shipped", filesOf("shipped"), ofProcesses),
+      ...projectsOf("real", filesOf("real"), ofProcesses),
+      ...projectsOf("browser", filesOf("browser"), ofProcesses),
       { extends: true, test: { name: "systems", include: filesOf("systems"), sequence: { groupOrder: 2 } } },
     ],
   },

@@ -1,9 +1,9 @@
 /** One Chromium for all test files of a worker process. It ends with that process. */
 import type { Browser, BrowserContext } from "playwright-core";
 import { launchBrowser } from "./browser.ts";
+import { pageFlags } from "./v8-flags.ts";
 
-/** The pages load the same scripts again and again, so their bytecode stays, and garbage is collected less often. */
-const flags = ["--js-flags=--no-flush-bytecode --min-semi-space-size=32"];
+const flags = [`--js-flags=${pageFlags.join(" ")}`, "--num-raster-threads=1"];
 
 let shared: Browser | undefined;
 
