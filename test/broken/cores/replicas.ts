@@ -142,6 +142,25 @@ export const replicaCores: readonly BrokenCore[] = [
     within: 5,
   },
   {
+    name: "hints-passed-back",
+    rule: "a node that leaves passes its hints only to a node that stays",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/hinted-handoff.ts",
+        find: "others.find((node) => !this.#view.isLeaving?.(node))",
+        put: "others[0]",
+      },
+      {
+        file: "shared/kinds/store/replication/hinted-handoff.ts",
+        find: "if (!isOwn && this.#isLeaving) return;",
+        put: "",
+      },
+    ],
+    scenario: "hints-passed-back",
+    breaks: "afterwards",
+    within: 5,
+  },
+  {
     name: "pending-owners-left-out",
     rule: "while the ring moves, its owners-to-be get every write",
     edits: [

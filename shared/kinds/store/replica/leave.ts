@@ -16,7 +16,7 @@ import type { NodeId, TimeMs } from "../../../ids.ts";
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import type { ReplicationEffects } from "../replication/effects.ts";
-import { hasData, isCounted, type TopologyRecord } from "../replication/rebalance/records.ts";
+import { hasData, isCounted, isStaying, type TopologyRecord } from "../replication/rebalance/records.ts";
 import { aboutTopology } from "../replication/rebalance/about.ts";
 import type { TopologyMessage } from "../replication/messages.ts";
 import { neededVotes } from "../strong/needed-votes.ts";
@@ -48,9 +48,6 @@ export interface LeaveOptions {
   readonly fx: ReplicationEffects;
 }
 
-const isStaying = ({ phase }: TopologyRecord): boolean =>
-  phase !== "leaving" && phase !== "exiting" && phase !== "left";
-
 export class Leave {
   /** Null while the leave goes on. */
   end: LeaveEnd | null = null;
@@ -68,7 +65,7 @@ export class Leave {
   #rounds = 0;
   #stalledRounds = 0;
   #lastProgress = "";
-  /** Nodes that leave together pass hints to each other, so only a new low is progress. */
+  /** Leaving nodes of 0.10.6 and earlier pass hints back, so only a new low is progress. */
   #fewestHints = Infinity;
   #closeAt: TimeMs = Infinity;
 

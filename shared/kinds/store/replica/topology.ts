@@ -12,7 +12,7 @@ import type { Membership } from "../membership/membership.ts";
 import type { Claim, Member } from "../membership/types.ts";
 import type { Rebalancer } from "../replication/rebalance/rebalancer.ts";
 import type { Placements } from "../replication/rebalance/placements.ts";
-import type { Records } from "../replication/rebalance/records.ts";
+import { isStaying, type Records } from "../replication/rebalance/records.ts";
 import type { Start } from "../replication/rebalance/start.ts";
 import type { ClusterView, Placement, RingVersions } from "../replication/types.ts";
 import type { Ring } from "../ring/ring.ts";
@@ -133,6 +133,11 @@ export class LiveView implements ClusterView {
 
   isJoining(): boolean {
     return this.#parts.records.get(this.#node)?.phase === "joining" || this.isAsking();
+  }
+
+  isLeaving(node: NodeId): boolean {
+    const record = this.#parts.records.get(node);
+    return record !== undefined && !isStaying(record);
   }
 
   isAsking(): boolean {

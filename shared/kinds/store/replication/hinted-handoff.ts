@@ -9,8 +9,8 @@
  * Hints are sent slowly and one batch at a time, because otherwise all nodes together would overload an owner that has
  * just come back. A hint has a lifetime: a node may never return, and no tombstone could ever be purged while an old
  * hint may bring back the deleted value. Anti-entropy repairs what an expired hint leaves. When an owner leaves for
- * good, the present owners of the key get its hints. When the node that keeps a hint leaves, it passes the hint on. So
- * a leave never loses a copy that counted under a sloppy quorum.
+ * good, the present owners of the key get its hints. When the node that keeps a hint leaves, it passes the hint to a
+ * node that stays. So a leave never loses a copy that counted under a sloppy quorum.
  *
  * A hint is not an acknowledgement. The coordinator decides whether it counts (see pending).
  *
@@ -199,7 +199,8 @@ export class HintedHandoff implements ReplicationPart {
     const isAlive = this.#isAlive(target);
     if ((!isAlive && !this.#isLeaving) || this.#view.isJoining?.()) return null;
     if (isAlive) return target;
-    return this.#view.ring.nodes.find((node) => node !== this.#node && this.#isAlive(node)) ?? null;
+    const others = this.#view.ring.nodes.filter((node) => node !== this.#node && this.#isAlive(node));
+    return others.find((node) => !this.#view.isLeaving?.(node)) ?? null;
   }
 
   #isAlive(node: NodeId): boolean {
@@ -296,8 +297,11 @@ export class HintedHandoff implements ReplicationPart {
   }
 
   #accept(fx: ReplicationEffects, from: NodeId, { batch, items, target }: Message<"HINTS">): void {
+    const isOwn = target === undefined || target === this.#node;
+    // Two nodes that pass each other the same hint would both acknowledge it, and both drop it.
+    if (!isOwn && this.#isLeaving) return;
     for (const [key, state] of items) {
-      if (target === undefined || target === this.#node) this.#merge(fx, key, state);
+      if (isOwn) this.#merge(fx, key, state);
       else this.#keep(fx, target, key, state, internal);
     }
     fx.send(from, { kind: "HINTS_ACK", batch }, internal);

@@ -296,6 +296,8 @@ export interface ClusterView {
    * purged, so no other node may get it. When absent, false.
    */
   isJoining?(): boolean;
+  /** True when the node is known to give up its place on the ring. */
+  isLeaving?(node: NodeId): boolean;
   /** True while this node asks whether it has missed a purge (rebalance/start). It uses none of its keys meanwhile. */
   isAsking?(): boolean;
   /** True while this node may still take back keys that it owns, so that a resync from it would be incomplete. */

@@ -168,4 +168,20 @@ describe("a node that leaves", () => {
     expect(made.keeper.isDone).toBe(true);
     expect(events(made, "hints-passed")).toEqual([{ target: b, keys: [keyNumber(0)], to: c }]);
   });
+
+  it("loses no hint when it crosses the same hint of another node that leaves", () => {
+    const [one, other] = [scene(), scene({}, [], c)];
+    for (const made of [one, other]) {
+      keep(made, 1);
+      made.keeper.leave();
+      tick(made, 2_000);
+    }
+    const [ofOne, ofOther] = [batches(one)[0]!, batches(other)[0]!];
+    expect([ofOne.to, ofOther.to]).toEqual([c, a]);
+    other.keeper.receive(other.fx, a, ofOne);
+    one.keeper.receive(one.fx, c, ofOther);
+    for (const { message } of one.fx.takeSent()) other.keeper.receive(other.fx, a, message);
+    for (const { message } of other.fx.takeSent()) one.keeper.receive(one.fx, c, message);
+    expect([one, other].map(({ fx }) => disk(fx.records).length)).toEqual([1, 1]);
+  });
 });
