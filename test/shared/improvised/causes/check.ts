@@ -7,6 +7,7 @@ import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import type { OutlineRow } from "../../../../shared/trace/outline/types.ts";
 import { recorded } from "../../trace/events.ts";
 import type { Check } from "../checks.ts";
+import { fields } from "../story/truth.ts";
 import { plant } from "./planted.ts";
 import { type Failure, failuresIn, faultOf, handFaults, isCutOff, touches } from "./truth.ts";
 
@@ -49,6 +50,13 @@ function citedBy({ sentences }: Explanation, events: Events): Events {
 /** What an answer says of a node, and the act of the lab that makes it true. */
 const acts = { killed: "kill", paused: "pause", wiped: "wipe" };
 
+/** Whether the event blocks a link, and the answer says that a node was cut off from one of its ends. */
+function isNamedBlockedLink(event: RecordedEvent, answer: string): boolean {
+  const { from, to, settings } = fields(event);
+  const named = new RegExp(`cut off from [^.]*\\b(${from}|${to})\\b`);
+  return event.name === "link" && settings["blocked"] === true && named.test(answer);
+}
+
 function* judgeRow({ row, explanation, refuted }: Told, events: Events): Generator<string> {
   for (const why of refuted) yield `refuted claim: ${why}`;
   if (explanation === null) {
@@ -86,7 +94,7 @@ function* judgeRow({ row, explanation, refuted }: Told, events: Events): Generat
     if (!handFaults(events, cited).some(({ named }) => named.test(clause))) yield `invented fault: ${answer}`;
   if (
     /\b(cut|partition(ed)?)\b|link between \S+ and \S+ was blocked/.test(answer) &&
-    !cited.some(({ name }) => name === "partition")
+    !cited.some((event) => event.name === "partition" || isNamedBlockedLink(event, answer))
   )
     yield `invented fault: ${answer}`;
 }

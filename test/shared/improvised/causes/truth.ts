@@ -19,6 +19,9 @@ const verbs: Readonly<Record<string, string>> = {
   "node-removed": "removed",
 };
 
+/** Any text up to the end of a sentence. A decimal point does not end one. */
+const inSentence = String.raw`([^.]|\.\d)*`;
+
 export function faultOf(event: RecordedEvent): Fault | undefined {
   if (event.node !== "lab") return undefined;
   const { node = "", from = "", to = "", heal } = event.detail as Record<string, string>;
@@ -31,7 +34,8 @@ export function faultOf(event: RecordedEvent): Fault | undefined {
     );
   if (event.name === "link") return fault(`link from ${from} to ${to}\\b`, [[from, to]]);
   if (event.name === "rule") return fault("on purpose", [[from, to].filter(Boolean)]);
-  if (event.name === "disk" && !heal) return fault(`disk of ${node}\\b|${node}\\b[^.]*(its disk|power)`);
+  if (event.name === "disk" && !heal)
+    return fault(`disk of ${node}\\b|${node}\\b${inSentence}(its disk|power)`);
   return event.name in verbs ? fault(`${node}\\b[^.]*${verbs[event.name]}`) : undefined;
 }
 

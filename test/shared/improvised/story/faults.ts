@@ -196,9 +196,11 @@ const causesFirst: Rule<Probed> = function* (drawn, truth) {
                   : "none",
               end.at,
             );
+      // For two seconds after a process has ended, its messages may still arrive.
+      const isJustNow = (death: RecordedEvent) => death !== send && death.at > truth.lastAt - 2_000;
       const isLost =
         end === undefined
-          ? cause !== undefined && !truth.isByHand(cause) && !truth.isByHand(send!)
+          ? cause !== undefined && !isJustNow(cause) && !truth.isByHand(cause) && !truth.isByHand(send!)
           : end.type === "lost" && end.at <= spanOf(drawn).to;
       if (isLost === (part.fate === "under way")) yield `fate: event ${id} is drawn as ${part.fate}`;
       const x = drawn.story.columns.find(({ at }) => at >= (cause?.at ?? 0))?.x ?? Infinity;

@@ -101,6 +101,7 @@ export class Truth {
   readonly locals: readonly RecordedEvent[];
   readonly byMessage: ReadonlyMap<string | undefined, readonly RecordedEvent[]>;
   readonly byRequest: ReadonlyMap<string | undefined, readonly RecordedEvent[]>;
+  readonly lastAt: number;
   /** The faults in force after each event that may change them. */
   readonly changes: { readonly event: RecordedEvent; readonly facts: readonly string[] }[] = [];
 
@@ -109,6 +110,7 @@ export class Truth {
     this.acts = this.locals.filter(({ node }) => node === "lab");
     this.byMessage = Map.groupBy(events, ({ message }) => message);
     this.byRequest = Map.groupBy(this.locals, ({ request }) => request);
+    this.lastAt = events.reduce((last, { at }) => Math.max(last, at), 0);
     let cut: readonly string[] = [];
     for (const event of this.locals) {
       if (event.node === "lab" ? harmless.test(event.name) : !/^(start|stop|traitor)$/.test(event.name))
