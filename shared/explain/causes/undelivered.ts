@@ -236,12 +236,14 @@ export function silenceOf(
     question,
     ({ name, request }) => (answers.name?.includes(name) ?? true) && request === (answers.request ?? request),
   );
+  const isEarlierPause = (claim: Claim): boolean =>
+    claim.kind === "paused" && timeOrder(eventOf(eventLog, claim.at) ?? needed, needed) <= 0;
   const delays = () =>
     delaysOn(
       inquiry,
       pathOfExchange(inquiry, wait ?? { since: question }, exchange, needed.at),
       deadlineOf(needed),
-    ).filter(({ claims }) => wait !== null || claims.some(({ kind }) => kind === "paused"));
+    ).filter(({ claims }) => wait !== null || claims.some(isEarlierPause));
   const [{ arrival, response }, there] = [exchange, explainUndelivered(inquiry, question, needed, delays)];
   if (there.length > 0 || arrival === undefined || timeOrder(needed, arrival) <= 0) return there;
   const { node } = arrival;

@@ -4,7 +4,7 @@
  */
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { deadlineOf, delaysOn } from "../../../../explain/causes/delays.ts";
-import { namesFault, stallOf } from "../../../../explain/causes/undelivered.ts";
+import { explainUndelivered, namesFault, stallOf } from "../../../../explain/causes/undelivered.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { faultKeyOf } from "../../../../explain/waits/largest.ts";
@@ -13,6 +13,7 @@ import { Cursor, type Path, spansOf } from "../../../../explain/waits/spans.ts";
 import type { NodeId } from "../../../../ids.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { handPeriod } from "../../../../trace/hand.ts";
+import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import type { StrongFlow } from "../raft/flow.ts";
 import { roleIn } from "../raft/state.ts";
 import { causeOf, lateResponses } from "./election-trigger.ts";
@@ -37,14 +38,19 @@ export function withLaterObstacles(
   lead: Path = [],
 ): Sentence[] {
   const [{ eventLog }, last, all] = [inquiry, { ...end, at: deadlineOf(end) }, [...known]];
-  if ((decided?.at ?? Infinity) <= last.at || handPeriod(eventLog, began, end) !== undefined) return all;
+  if (handPeriod(eventLog, began, end) !== undefined) return all;
+  const failure = { inquiry, began, end, known: all };
+  if (decided !== undefined && decided.at <= last.at) {
+    const own = pastOf(inquiry, { ...last, node: began.node }, group);
+    return decided.name === "raft-commit" ? [...all, ...stalledAppends(failure, own)] : all;
+  }
   const pasts = new Map(eventLog.lanes.map((node) => [node, pastOf(inquiry, { ...last, node }, group)]));
   const elected = [...pasts.values()]
     .flatMap((past) => past.findLast((each) => roleIn(each) === "leader") ?? [])
     .sort(timeOrder)
     .at(-1);
   if (elected === undefined) return all;
-  const [failure, ofLeader] = [{ inquiry, began, end, known: all }, pasts.get(elected.node)!];
+  const ofLeader = pasts.get(elected.node)!;
   all.push(...wayBack(failure, elected.node, lead));
   const retreat = ofLeader.find((each) => timeOrder(elected, each) < 0 && causeOf(each) === "no-quorum");
   // A fault that deposed the leader before the request began may be over.
@@ -88,6 +94,26 @@ function wayBack(failure: Failure, leader: NodeId, lead: Path): Sentence[] {
     if (span.kind === "link" || span.kind === "zone") back.add(span.to - span.from, span);
   const whole = [...path, { node: began.node, events: [], spans: back.spans }];
   return unnamed(failure, delaysOn(inquiry, whole, deadlineOf(end)));
+}
+
+/**
+ * A leader that probes a follower sends no further entries until it has a response. So a lost response, which names no
+ * request, can keep a committed write from the node that must report it. `own`: that node's events in the group.
+ */
+function stalledAppends(failure: Failure, own: readonly RecordedEvent[]): Sentence[] {
+  const { inquiry, began, end, known } = failure;
+  // Whether the leader was probing is not recorded, so the loss is blamed only if no other fault is.
+  if (known.some((each) => namesFault(inquiry, [each]) && each.delay?.kind !== "slow-motion")) return [];
+  const isStored = eventsOfRequest(inquiry.eventLog, began.request!).some(
+    (each) => each.name === "raft-append" && own.includes(each),
+  );
+  const response = own.findLast(
+    ({ type, name }) => type === "send" && (name === "APPEND_ACK" || name === "APPEND_REJECT"),
+  );
+  if (isStored || response === undefined) return [];
+  const isLost = inquiry.eventLog.lost(response.message!) !== undefined;
+  const reasons = isLost ? explainUndelivered(inquiry, response, end) : [];
+  return namesFault(inquiry, reasons) ? reasons : [];
 }
 
 /** Empty unless the leader would have lost its majority without the named faults too. */
