@@ -94,8 +94,8 @@ function nameRequest(
     });
     return;
   }
-  // In large type, what a request waits for may be wider than the picture.
-  const room = bar.awaited === undefined || outside === null ? Infinity : sheet.plot.right - outside;
+  // In large type, the words may be wider than the picture.
+  const room = outside === null ? Infinity : sheet.plot.right - outside;
   const fitted = { ...font, size: font.size * Math.min(1, room / frame.measure(text, font)) };
   const width = frame.measure(text, fitted);
   const x = outside ?? (left + right - width) / 2;
