@@ -1,6 +1,5 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { isLab } from "../../../../../../shared/events/typed.ts";
-import type { Key } from "../../../../../../shared/ids.ts";
 import { keyStoryOf } from "../../../../../../shared/kinds/store/trace/causes/key-story.ts";
 import { keyAsked } from "../../../../../../shared/trace/keys/requests.ts";
 import { OutlineFold } from "../../../../../../shared/trace/outline/fold.ts";
@@ -28,7 +27,7 @@ it.each([1, 2])("finds the outline's stale reads without the requests of other k
 
   const take = vi.spyOn(OutlineFold.prototype, "take");
   onTestFinished(() => take.mockRestore());
-  const keys = new Set(eventLog.all.flatMap(({ key }) => (key as Key | undefined) ?? []));
+  const keys = new Set(eventLog.all.flatMap(({ key }) => key ?? []));
   const found = [...keys].flatMap((key) => {
     take.mockClear();
     const story = keyStoryOf(inquiry, key);
