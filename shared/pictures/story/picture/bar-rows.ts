@@ -18,8 +18,11 @@ export function spanOfBar(sheet: BlankSheet, bar: Bar): readonly [left: number, 
   return sheet.sees(bar.from) ? [x - reach, x + reach] : null;
 }
 
-export const wordsBeside = ({ focus }: BlankSheet, bar: Bar): string =>
-  bar.request === focus.request ? withQuorum(bar) : bar.text;
+/** The request that somebody looks at also tells its quorum, if the picture is wide enough. */
+export function wordsBeside(sheet: BlankSheet, bar: Bar): string {
+  const [{ focus, plot }, full] = [sheet, withQuorum(bar)];
+  return bar.request === focus.request && fitsBar(sheet, full, plot.right - plot.left) ? full : bar.text;
+}
 
 /** Programs and real servers have many clients at a time. A request without a row has its words at its mark. */
 const workloadRowsMax = 3;
