@@ -1,4 +1,5 @@
 /** Rules about faults: each one is drawn where it was in force, and no message contradicts it. */
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import type { Point } from "../../../../shared/pictures/drawing/shapes.ts";
 import type { DrawnFault } from "../../../../shared/pictures/story/types.ts";
 import {
