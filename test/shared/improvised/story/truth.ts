@@ -101,16 +101,18 @@ export class Truth {
   readonly locals: readonly RecordedEvent[];
   readonly byMessage: ReadonlyMap<string | undefined, readonly RecordedEvent[]>;
   readonly byRequest: ReadonlyMap<string | undefined, readonly RecordedEvent[]>;
+  /** Until when it is known which messages arrive. */
   readonly lastAt: number;
   /** The faults in force after each event that may change them. */
   readonly changes: { readonly event: RecordedEvent; readonly facts: readonly string[] }[] = [];
 
-  constructor(events: readonly RecordedEvent[]) {
+  /** `isComplete`: the run has ended, so no message can still arrive. */
+  constructor(events: readonly RecordedEvent[], { isComplete = false } = {}) {
     this.locals = events.filter(({ type }) => type === "local").sort((a, b) => a.at - b.at || a.id - b.id);
     this.acts = this.locals.filter(({ node }) => node === "lab");
     this.byMessage = Map.groupBy(events, ({ message }) => message);
     this.byRequest = Map.groupBy(this.locals, ({ request }) => request);
-    this.lastAt = events.reduce((last, { at }) => Math.max(last, at), 0);
+    this.lastAt = isComplete ? Infinity : events.reduce((last, { at }) => Math.max(last, at), 0);
     let cut: readonly string[] = [];
     for (const event of this.locals) {
       if (event.node === "lab" ? harmless.test(event.name) : !/^(start|stop|traitor)$/.test(event.name))
