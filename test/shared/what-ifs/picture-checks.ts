@@ -32,7 +32,9 @@ function flawsOf({ figure, picture, canvas, isChanged }: SeenDiagram, runs: Trie
   const ends = runs[isChanged ? "right" : "left"].eventLog.all.filter(
     ({ type, id }) => (type === "receive" || type === "lost") && eventLog.event(id) === undefined,
   );
-  const truth = new Truth([...eventLog.all, ...ends.map((end) => ({ ...end, at: Infinity }))]);
+  const truth = new Truth([...eventLog.all, ...ends.map((end) => ({ ...end, at: Infinity }))], {
+    isComplete: true,
+  });
   return [
     ...picture.missing.map((text) => `label dropped: "${text}"`),
     ...coveredTexts(seen),
