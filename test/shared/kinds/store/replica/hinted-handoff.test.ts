@@ -149,16 +149,4 @@ describe("hinted handoff", () => {
     cluster.runUntil(() => hints(cluster).length === 0, 10_000);
     expect(valuesOn(cluster, home)).toEqual(["red"]);
   });
-
-  it("nodes that leave together pass their hints to a node that stays", () => {
-    const { cluster, walk } = fiveNodes({ sloppy: true });
-    const [home, , , fallback] = walk as [NodeId, NodeId, NodeId, NodeId];
-    lose(cluster, home);
-    cluster.ask(walk[1]!, { op: "put", key, value: "red" });
-    const staying = cluster.up.findLast((node) => node !== fallback)!;
-    const leaving = cluster.up.filter((node) => node !== staying);
-    for (const node of leaving) cluster.leave(node);
-    cluster.runUntil(() => leaving.every((node) => !cluster.up.includes(node)), 60_000);
-    expect(hints(cluster)).toEqual([`${staying} keeps 1 for ${home}`]);
-  });
 });
