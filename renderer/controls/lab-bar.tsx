@@ -153,11 +153,14 @@ function ChipRow({
   const count = fit.layout === layout ? fit.count : Math.min(faults.length, chipsMax);
   const more = faults.length - count;
   const [isOpen, setOpen] = useState(false);
+  // The list changes only when the row fits. Otherwise its chips would be replaced, and lose the focus.
+  const [firstListed, setFirstListed] = useState(0);
   useLayoutEffect(() => {
     // The list of a single chip shrinks, and then overflows by itself.
     const boxes = [row.current!, ...row.current!.querySelectorAll(":scope > ul")];
     const fits = boxes.every(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth);
     if (!fits && count > 0) setFit({ layout, count: count - 1 });
+    else setFirstListed(count);
     if (fits && more === 0) setOpen(false);
   }, [row, layout, count, more]);
   const button = (
@@ -171,7 +174,7 @@ function ChipRow({
       {/* An open list stays while the row is fitted again. */}
       {(more > 0 || isOpen) && (
         <Popover label="Active faults" button={button} isOpen={isOpen} onOpenChange={setOpen}>
-          <FaultChips label="More active faults" faults={faults.slice(count)} />
+          <FaultChips label="More active faults" faults={faults.slice(firstListed)} />
         </Popover>
       )}
       {children}

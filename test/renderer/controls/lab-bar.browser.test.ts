@@ -155,14 +155,9 @@ describe("the lab bar", () => {
     await running.call("partition.make", { kind: "isolate", node: "node-3" });
     await running.call("disk.fault", { node: "node-1", fault: { kind: "slow", ms: 5 } });
     await running.call("disk.fault", { node: "node-2", fault: { kind: "slow", ms: 7 } });
-    await expect
-      .poll(async () => {
-        const more = await bar()
-          .getByRole("button", { name: /^\+\d more$/ })
-          .textContent();
-        return (await chips()).length + Number.parseInt(more!, 10);
-      })
-      .toBe(5);
+    const more = bar().getByRole("button", { name: /^(\+\d more|\d faults)$/ });
+    const shown = async () => Number(/\d/.exec((await more.textContent())!)) + (await chips()).length;
+    await expect.poll(shown).toBe(5);
     expect((await bar().boundingBox())!.height).toBe(height);
     const axe = new Axe(real);
     await axe.look("chips", barSelector);
@@ -170,7 +165,7 @@ describe("the lab bar", () => {
 
     await press("End: node-3 cut off");
     await expect.poll(blocked).toEqual(["node-1>node-2"]);
-    const more = bar().getByRole("button", { name: /^(\+\d more|\d faults)$/ });
+    await expect.poll(shown).toBe(4);
     // One Escape closes the list, although a tooltip is open in it.
     await more.press("Enter");
     await page.getByRole("tooltip").waitFor();
@@ -178,10 +173,14 @@ describe("the lab bar", () => {
     await page.keyboard.press("Escape");
     await form().waitFor({ state: "detached" });
     await more.click();
-    // The list stays open while the faults change.
+    // The list stays open while the faults change, and keeps the focus.
+    const endOf = (fault: string) => form().getByRole("button", { name: `End: ${fault}` });
+    const [newer, older] = [endOf("node-3: disk slow by 9 ms"), endOf("node-2: disk slow by 7 ms")];
+    await older.focus();
     await running.call("disk.fault", { node: "node-3", fault: { kind: "slow", ms: 9 } });
-    for (const fault of ["node-3: disk slow by 9 ms", "node-2: disk slow by 7 ms"]) {
-      const end = form().getByRole("button", { name: `End: ${fault}` });
+    await newer.waitFor();
+    expect(await older.and(page.locator(":focus")).count()).toBe(1);
+    for (const end of [newer, older]) {
       await end.click();
       await end.waitFor({ state: "detached" });
     }
