@@ -6,11 +6,11 @@ import { builtWithoutElectron, loadedByNode } from "./test/loaded-by-node.ts";
 import { projectsOf } from "./test/projects.ts";
 import { ShortReporter } from "./test/reporter.ts";
 import { SmallFirstSequencer } from "./test/sequencer.ts";
-import { filesOf, ownFilesOf } from "./test/suites.ts";
+import { filesOf, hasSweep } from "./test/suites.ts";
 import { workerFlags as execArgv } from "./test/v8-flags.ts";
 
-/** `.ci/run` sets this. `quick` then runs all cases of its sweeps, and `sweeps` does not repeat them. */
-const isWhole = process.env["SWEEPS"] === "whole";
+/** `.ci/run` runs the sweeps apart, with all their cases, so `quick` does not repeat their samples. */
+const quickFiles = filesOf("quick").filter((file) => process.env["SWEEPS"] !== "apart" || !hasSweep(file));
 
 /** Tests of processes often wait, so two cores have room for a third file. */
 const ofProcesses = { execArgv, maxWorkers: 3, sequence: { groupOrder: 1 } };
@@ -37,9 +37,9 @@ export default defineConfig({
     maxWorkers: "100%",
     expect: { poll: { timeout: 60_000 } },
     projects: [
-      ...projectsOf("quick", filesOf("quick"), { execArgv, env: { SWEEPS: isWhole ? "whole" : "sample" } }),
+      ...projectsOf("quick", quickFiles, { execArgv, env: { SWEEPS: "sample" } }),
       // `.ci/run` gives these the lowest priority, so they may wait long for a core.
-      ...projectsOf("sweeps", (isWhole ? ownFilesOf : filesOf)("sweeps"), {
+      ...projectsOf("sweeps", filesOf("sweeps"), {
         execArgv,
         testTimeout: 1_800_000,
         hookTimeout: 1_800_000,

@@ -31,12 +31,10 @@ const patternOf = (name: string): string =>
 function failure(name: string, error: { message?: string } | undefined, words: readonly string[]): string {
   // The same script, because a file may have other cases in another suite.
   const script = /^test\b.*/.exec(process.env["npm_lifecycle_event"] ?? "")?.[0] ?? "test:all";
-  const isWhole = script === "test" && process.env["SWEEPS"] === "whole";
   return failureLines(
     `${name}: ${error?.message?.split("\n")[0]?.slice(0, 200) ?? "no message"}`,
     script,
     words,
-    isWhole ? "env SWEEPS=whole " : "",
   );
 }
 

@@ -51,14 +51,14 @@ export type Suite = keyof typeof patterns;
 export const testFiles = (pattern: string | readonly string[] = "test/**/*.test.ts"): string[] =>
   globSync(pattern, { cwd: root }).map((file) => file.replaceAll("\\", "/"));
 
-export function ownFilesOf(suite: Suite): string[] {
+function ownFilesOf(suite: Suite): string[] {
   const names = Object.keys(patterns) as Suite[];
   const taken = new Set(testFiles(names.slice(0, names.indexOf(suite)).flatMap((name) => patterns[name])));
   return testFiles(patterns[suite]).filter((file) => !taken.has(file));
 }
 
 /** See ./sweep.ts. */
-const hasSweep = (test: string): boolean =>
+export const hasSweep = (test: string): boolean =>
   /^import .*\/sweep\.ts";$/m.test(readFileSync(join(root, test), "utf8"));
 
 export const filesOf = (suite: Suite): string[] =>

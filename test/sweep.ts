@@ -3,7 +3,7 @@
  * `npm run test:sweeps` runs all cases, as every other way to run a test does.
  *
  * A test file that imports this module is in both suites (./suites.ts). A helper must not import it. `.ci/run` runs it
- * only once, with all cases, by `SWEEPS=whole npm test`.
+ * only in `sweeps`, which uses the time that the tests of processes spend waiting. So give its tests no timeout.
  */
 
 const isSample = process.env["SWEEPS"] === "sample";

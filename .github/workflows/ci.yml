@@ -51,7 +51,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [check, quick, shipped, browser, sweeps, real, systems, core, cores, stores]
+        stage: [check, quick, sweeps, shipped, browser, real, systems, core, cores, stores]
     name: ${{ matrix.stage }} (Linux)
     runs-on: ubuntu-24.04
     timeout-minutes: 55
@@ -77,7 +77,7 @@ jobs:
       fail-fast: false
       matrix:
         os: [windows-2025, macos-26]
-        stage: [quick, shipped, systems, browser, real]
+        stage: [quick, sweeps, shipped, systems, browser, real]
     name: ${{ matrix.stage }} (${{ matrix.os }})
     runs-on: ${{ matrix.os }}
     timeout-minutes: 55

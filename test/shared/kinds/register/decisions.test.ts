@@ -189,17 +189,13 @@ function findingsIn(run: WatchedRun<State>, counts = new Map<string, number>()):
   return findings;
 }
 
-it(
-  "has a true decision for each tag, copy and majority of generated runs, and chips that imply it",
-  { timeout: 120_000 },
-  async () => {
-    const counts = new Map<string, number>();
-    for (const seed of sweepSeeds(6, 1))
-      for (const play of [storm, byHand])
-        expect.soft(findingsIn(await play(seed), counts).slice(0, 5), `${play.name} ${seed}`).toEqual([]);
-    expect(counts.size).toBeGreaterThanOrEqual(sweep(8, 5));
-  },
-);
+it("has a true decision for each tag, copy and majority of generated runs, and chips that imply it", async () => {
+  const counts = new Map<string, number>();
+  for (const seed of sweepSeeds(6, 1))
+    for (const play of [storm, byHand])
+      expect.soft(findingsIn(await play(seed), counts).slice(0, 5), `${play.name} ${seed}`).toEqual([]);
+  expect(counts.size).toBeGreaterThanOrEqual(sweep(8, 5));
+});
 
 it("finds planted mistakes, and has no decision where the values are missing", async () => {
   const run = await byHand(1);

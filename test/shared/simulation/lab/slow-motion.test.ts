@@ -61,7 +61,7 @@ const clusters: Cluster[] = [
   { nodes: 5, kind: "register", settings: { requestTimeout: 500 } },
 ];
 
-describe("a healthy cluster in slow motion", { timeout: 60_000 }, () => {
+describe("a healthy cluster in slow motion", () => {
   it.each(sweepOver(clusters, 3))("answers every request: %j", async (cluster) => {
     expect(await failuresOf(await started(cluster))).toEqual([]);
   });

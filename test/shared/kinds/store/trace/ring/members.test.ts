@@ -84,7 +84,7 @@ function follow(
       expect(stored.count).toBe(watched.onDisk(node).size);
     isOver = change.endedAt !== null && progress.moving.every((key) => stageOf(key) === "moved");
     return isOver && isAnswered;
-  }, 120_000);
+  });
 }
 
 describe("joins and leaves", () => {

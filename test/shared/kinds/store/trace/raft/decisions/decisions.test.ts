@@ -41,31 +41,27 @@ function overwrittenIn(run: RaftRun, listed: ReadonlyMap<string, unknown>): stri
 describe("generated runs", () => {
   const counts = new Map<string, number>();
 
-  it(
-    "have a true decision for each vote, overwrite and commit, and chips that imply it",
-    { timeout: 300_000 },
-    async () => {
-      const runs = [
-        ...sweepSeeds(6, 0).map((seed) => [storm, seed] as const),
-        ...sweepSeeds(6, 1).map((seed) => [randomElections, seed] as const),
-      ];
-      for (const [play, seed] of runs) {
-        const run = await play(seed);
-        expect.soft(raftFindings(run, counts).slice(0, 5), `${play.name} ${seed}`).toEqual([]);
-        const outcomes = outcomesIn(run);
-        const marked = [...outcomes].filter(([, outcome]) => outcome?.endsWith(", overwritten"));
-        const due = overwrittenIn(run, outcomes).filter((request) => outcomes.get(request) !== undefined);
-        expect
-          .soft(
-            marked.map(([request]) => request),
-            `${play.name} ${seed}`,
-          )
-          .toEqual(due);
-      }
-      const kinds = [...counts.keys()].filter((name) => !name.startsWith("chips"));
-      expect(kinds.length).toBeGreaterThanOrEqual(sweep(20, 8));
-    },
-  );
+  it("have a true decision for each vote, overwrite and commit, and chips that imply it", async () => {
+    const runs = [
+      ...sweepSeeds(6, 0).map((seed) => [storm, seed] as const),
+      ...sweepSeeds(6, 1).map((seed) => [randomElections, seed] as const),
+    ];
+    for (const [play, seed] of runs) {
+      const run = await play(seed);
+      expect.soft(raftFindings(run, counts).slice(0, 5), `${play.name} ${seed}`).toEqual([]);
+      const outcomes = outcomesIn(run);
+      const marked = [...outcomes].filter(([, outcome]) => outcome?.endsWith(", overwritten"));
+      const due = overwrittenIn(run, outcomes).filter((request) => outcomes.get(request) !== undefined);
+      expect
+        .soft(
+          marked.map(([request]) => request),
+          `${play.name} ${seed}`,
+        )
+        .toEqual(due);
+    }
+    const kinds = [...counts.keys()].filter((name) => !name.startsWith("chips"));
+    expect(kinds.length).toBeGreaterThanOrEqual(sweep(20, 8));
+  });
 });
 
 const figure8 = (): Promise<RaftRun> =>
