@@ -116,7 +116,8 @@ export function describeDelays(all: readonly Delay[]): string {
   if (kind === "zone") return `${trips} took ${time} between the zones`;
   if (kind === "slow-motion") return `${trips} took ${time} in slow motion`;
   if (kind === "link" && messages === 1) return `the link${s} from ${node} to ${listed(peers)} took ${time}`;
-  if (kind === "link") return `${trips}${isRoundTrip ? s : ""} from ${node} to ${listed(peers)} took ${time}`;
+  if (kind === "link")
+    return `${trips}${isRoundTrip ? s : ` on the link${s}`} from ${node} to ${listed(peers)} took ${time}`;
   if (kind === "disk") return `${who} waited ${time} for ${isOne ? "its disk" : "their disks"}`;
   if (kind === "pause") return `${who} ${isOne ? "was" : "were"} paused, which cost ${time}`;
   if (kind === "queue") return `the request waited ${time} in the queue of ${who}`;
