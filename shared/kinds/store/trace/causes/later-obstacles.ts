@@ -1,24 +1,25 @@
 /**
  * Finds the causes of a failed strong request that lie beyond its own path, which ends where the request stopped. It
  * would still have needed a leader, and a response from that leader. Heartbeats and votes show what delayed those.
+ * If no fault is found that way, the search goes on in the time before the request could leave its node.
  */
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { deadlineOf, delaysOn } from "../../../../explain/causes/delays.ts";
-import { explainUndelivered, namesFault, stallOf } from "../../../../explain/causes/undelivered.ts";
+import { namesFault, stallOf } from "../../../../explain/causes/undelivered.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { type Inquiry, is, say } from "../../../../explain/explanation.ts";
-import { faultKeyOf } from "../../../../explain/waits/largest.ts";
 import { hopOfMessage } from "../../../../explain/waits/messages.ts";
 import { Cursor, type Path, spansOf } from "../../../../explain/waits/spans.ts";
 import type { NodeId } from "../../../../ids.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { handPeriod } from "../../../../trace/hand.ts";
-import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import type { StrongFlow } from "../raft/flow.ts";
 import { roleIn } from "../raft/state.ts";
+import { lostEntries } from "./catching-up.ts";
 import { causeOf, lateResponses } from "./election-trigger.ts";
+import { lateLeader } from "./leaderless.ts";
 import { pastOf } from "./majority.ts";
-import { abandonedRound } from "./raft-delays.ts";
+import { abandonedRound, blames, explainLoss, unnamed } from "./raft-delays.ts";
 import { pathOfRequest } from "./request-paths.ts";
 
 /** A request, with the sentences about it so far. `end`: where its wait ended. */
@@ -32,18 +33,26 @@ interface Failure {
 /** Returns the sentences `known`, and those about further faults. */
 export function withLaterObstacles(
   inquiry: Inquiry,
-  { began, group, decided }: StrongFlow,
+  flow: StrongFlow,
   end: RecordedEvent,
   known: readonly Sentence[],
   lead: Path = [],
 ): Sentence[] {
+  const { began, group, decided } = flow;
+  if (handPeriod(inquiry.eventLog, began, end) !== undefined) return [...known];
+  const { path } = pathOfRequest(inquiry, began, lead, end.at);
+  const isDecided = decided !== undefined && decided.at <= deadlineOf(end);
+  const all = isDecided ? [...known] : withUndecided({ inquiry, began, end, known }, group, path);
+  if (blames(inquiry, all)) return all;
+  const late = lateLeader(inquiry, flow, path, end);
+  const lost = late.length > 0 ? undefined : lostEntries(inquiry.eventLog, flow, end);
+  return [...all, ...(lost === undefined ? late : explainLoss(inquiry, lost, began, end))];
+}
+
+/** The same for a request that no leader had committed or confirmed in time. */
+function withUndecided({ inquiry, began, end, known }: Failure, group: number, path: Path): Sentence[] {
   const [{ eventLog }, last, all] = [inquiry, { ...end, at: deadlineOf(end) }, [...known]];
-  if (handPeriod(eventLog, began, end) !== undefined) return all;
   const failure = { inquiry, began, end, known: all };
-  if (decided !== undefined && decided.at <= last.at) {
-    const own = pastOf(inquiry, { ...last, node: began.node }, group);
-    return decided.name === "raft-commit" ? [...all, ...stalledAppends(failure, own)] : all;
-  }
   const pasts = new Map(eventLog.lanes.map((node) => [node, pastOf(inquiry, { ...last, node }, group)]));
   const elected = [...pasts.values()]
     .flatMap((past) => past.findLast((each) => roleIn(each) === "leader") ?? [])
@@ -51,7 +60,7 @@ export function withLaterObstacles(
     .at(-1);
   if (elected === undefined) return all;
   const ofLeader = pasts.get(elected.node)!;
-  all.push(...wayBack(failure, elected.node, lead));
+  all.push(...wayBack(failure, elected.node, path));
   const retreat = ofLeader.find((each) => timeOrder(elected, each) < 0 && causeOf(each) === "no-quorum");
   // A fault that deposed the leader before the request began may be over.
   if (retreat !== undefined && retreat.at >= began.at)
@@ -62,24 +71,13 @@ export function withLaterObstacles(
   return all;
 }
 
-/** The sentences about faults that are not named yet. */
-function unnamed({ inquiry, known }: Failure, sentences: readonly Sentence[]): Sentence[] {
-  const keysOf = ({ events }: Sentence): string[] => inquiry.eventLog.withIds(events).map(faultKeyOf);
-  const named = new Set(known.flatMap(keysOf));
-  return sentences.filter(
-    (each) => namesFault(inquiry, [each]) && !keysOf(each).some((key) => named.has(key)),
-  );
-}
-
 /** Whether a node lacks a majority without the `missing` ones among the `others`. */
 const blocksMajority = (missing: readonly unknown[], others: readonly unknown[]): boolean =>
   2 * missing.length > others.length;
 
 /** The leader's response would have travelled as long as its heartbeat did. */
-function wayBack(failure: Failure, leader: NodeId, lead: Path): Sentence[] {
-  const { inquiry, began, end } = failure;
+function wayBack({ inquiry, began, end, known }: Failure, leader: NodeId, path: Path): Sentence[] {
   const { eventLog } = inquiry;
-  const { path } = pathOfRequest(inquiry, began, lead, end.at);
   const spans = spansOf(path);
   const goes = (from: string, to: string): boolean =>
     spans.some(({ node, peer }) => node === from && peer === to);
@@ -93,32 +91,16 @@ function wayBack(failure: Failure, leader: NodeId, lead: Path): Sentence[] {
   for (const span of hopOfMessage(eventLog, heartbeat, end.at).spans)
     if (span.kind === "link" || span.kind === "zone") back.add(span.to - span.from, span);
   const whole = [...path, { node: began.node, events: [], spans: back.spans }];
-  return unnamed(failure, delaysOn(inquiry, whole, deadlineOf(end)));
-}
-
-/**
- * A leader that probes a follower sends no further entries until it has a response. So a lost response, which names no
- * request, can keep a committed write from the node that must report it. `own`: that node's events in the group.
- */
-function stalledAppends(failure: Failure, own: readonly RecordedEvent[]): Sentence[] {
-  const { inquiry, began, end, known } = failure;
-  // Whether the leader was probing is not recorded, so the loss is blamed only if no other fault is.
-  if (known.some((each) => namesFault(inquiry, [each]) && each.delay?.kind !== "slow-motion")) return [];
-  const isStored = eventsOfRequest(inquiry.eventLog, began.request!).some(
-    (each) => each.name === "raft-append" && own.includes(each),
-  );
-  const response = own.findLast(
-    ({ type, name }) => type === "send" && (name === "APPEND_ACK" || name === "APPEND_REJECT"),
-  );
-  if (isStored || response === undefined) return [];
-  const isLost = inquiry.eventLog.lost(response.message!) !== undefined;
-  const reasons = isLost ? explainUndelivered(inquiry, response, end) : [];
-  return namesFault(inquiry, reasons) ? reasons : [];
+  return unnamed(inquiry, known, delaysOn(inquiry, whole, deadlineOf(end)));
 }
 
 /** Empty unless the leader would have lost its majority without the named faults too. */
-function lostQuorum(failure: Failure, retreat: RecordedEvent, byVoter: readonly Sentence[][]): Sentence[] {
-  const late = byVoter.map((faults) => unnamed(failure, faults)).filter((faults) => faults.length > 0);
+function lostQuorum(
+  { inquiry, known }: Failure,
+  retreat: RecordedEvent,
+  byVoter: readonly Sentence[][],
+): Sentence[] {
+  const late = byVoter.map((faults) => unnamed(inquiry, known, faults)).filter((faults) => faults.length > 0);
   if (!blocksMajority(late, byVoter)) return [];
   const { node } = retreat;
   const words = `The leader ${node} no longer heard from a majority, and stepped down.`;
@@ -128,15 +110,14 @@ function lostQuorum(failure: Failure, retreat: RecordedEvent, byVoter: readonly 
 }
 
 /** Empty unless the request's node could have been elected in spite of the named faults. */
-function failedElection(failure: Failure, past: readonly RecordedEvent[]): Sentence[] {
-  const { inquiry, began } = failure;
+function failedElection({ inquiry, began, known }: Failure, past: readonly RecordedEvent[]): Sentence[] {
   const round = abandonedRound(inquiry, past, began.at);
   if (round === undefined) return [];
   const { again, byVoter } = round;
   const late = byVoter
     .map((all) => all.filter((each) => namesFault(inquiry, [each])))
     .filter((faults) => faults.length > 0);
-  const explained = late.filter((faults) => unnamed(failure, faults).length < faults.length);
+  const explained = late.filter((faults) => unnamed(inquiry, known, faults).length < faults.length);
   if (!blocksMajority(late, byVoter) || blocksMajority(explained, byVoter)) return [];
   const { node } = again;
   const told = say(

@@ -6,8 +6,9 @@ import type { NodeId } from "../../../../ids.ts";
 import { inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { deadlineOf, delaysOn } from "../../../../explain/causes/delays.ts";
 import type { Path } from "../../../../explain/waits/spans.ts";
-import { lateVotes } from "./raft-delays.ts";
-import { pathOfRequest, raftResponsesTo, strongWait } from "./request-paths.ts";
+import { lateVotes, lossesOn, unnamed } from "./raft-delays.ts";
+import { raftResponsesTo } from "./raft-messages.ts";
+import { pathOfRequest, strongWait } from "./request-paths.ts";
 import {
   namesFault,
   obstacleOn,
@@ -63,13 +64,16 @@ export function strongObstaclesOf(
     blockersOf(inquiry, past, began, reply)
       .take(isByHand ? 1 : Infinity)
       .find((each) => each.length > 0) ?? [];
-  const delays = isByHand
-    ? []
-    : delaysOn(inquiry, pathOfRequest(inquiry, began, lead, reply.at).path, deadlineOf(reply));
+  const path = isByHand ? [] : pathOfRequest(inquiry, began, lead, reply.at).path;
+  const delays = delaysOn(inquiry, path, deadlineOf(reply));
+  const known = [...blockers, ...delays, ...silences, ...kept];
+  const losses = lossesOn(inquiry, path, began, reply)
+    .filter((each) => unnamed(inquiry, known, each).length > 0)
+    .flat();
   // If its own messages were in time, those of an election that it waited for were not.
-  const isExplained = blockers.length > 0 || namesFault(inquiry, [...delays, ...silences, ...kept]);
+  const isExplained = blockers.length > 0 || namesFault(inquiry, [...known, ...losses]);
   const votes = isExplained ? [] : lateVotes(inquiry, past, began.at);
-  const faults = [...blockers, ...delays, ...votes];
+  const faults = [...blockers, ...delays, ...losses, ...votes];
   const snapshot = past.findLast(
     (each) => each.at === reply.at && detailOf(each, "raft-log").reason === "snapshot",
   );

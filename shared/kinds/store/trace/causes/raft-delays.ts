@@ -1,15 +1,15 @@
-/** Explains a timeout of Raft by the time of the heartbeat or the vote that came too late. */
+/** Explains a timeout of Raft by a lost message, or by the time of a heartbeat or a vote that came too late. */
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { shareSentences } from "../../../../explain/causes/delays.ts";
+import { deadlineOf, shareSentences } from "../../../../explain/causes/delays.ts";
 import { explainUndelivered, namesFault, silenceOf } from "../../../../explain/causes/undelivered.ts";
 import type { Sentence } from "../../../../explain/claims/sentence.ts";
 import { type Inquiry, placeOf } from "../../../../explain/explanation.ts";
-import { largestParts } from "../../../../explain/waits/largest.ts";
+import { faultKeyOf, largestParts } from "../../../../explain/waits/largest.ts";
 import { hopOfMessage } from "../../../../explain/waits/messages.ts";
 import { hopAt } from "../../../../explain/waits/paths.ts";
-import { msOf, type Path, type Span } from "../../../../explain/waits/spans.ts";
+import { msOf, type Path, type Span, spansOf } from "../../../../explain/waits/spans.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
-import { raftResponsesTo } from "./request-paths.ts";
+import { raftResponsesTo } from "./raft-messages.ts";
 
 /** The later heartbeats of the same process to a peer. */
 function* heartbeatsAfter(eventLog: EventLog, event: RecordedEvent, peer: string): Generator<RecordedEvent> {
@@ -63,6 +63,55 @@ export function lateHeartbeat(inquiry: Inquiry, leader: string, timeout: Recorde
     lost && named.some(([{ kind }]) => kind === "missing") ? explainUndelivered(inquiry, lost, timeout) : [];
   return [...losses, ...shareSentences(inquiry, path, named, timeout.at)];
 }
+
+/** An explanation is about one key. If the lost message has another key's entry, it names only the fault. */
+export function explainLoss(
+  inquiry: Inquiry,
+  send: RecordedEvent,
+  { key }: RecordedEvent,
+  end: RecordedEvent,
+): Sentence[] {
+  const reasons = explainUndelivered(inquiry, send, end);
+  return (send.key ?? key) === key ? reasons : reasons.filter(({ events }) => !events.includes(send.id));
+}
+
+/** For each link, why it lost a message on the path, if the wait would have ended in time without the losses. */
+export function lossesOn(
+  inquiry: Inquiry,
+  path: Path,
+  began: RecordedEvent,
+  end: RecordedEvent,
+): Sentence[][] {
+  const { eventLog } = inquiry;
+  // A loss that was never made up for would have lasted beyond the end of the path.
+  const named = [...largestParts(eventLog, path, deadlineOf(end)).flat(), ...spansOf(path).slice(-1)];
+  const lost = named
+    .flatMap(({ kind, send }) => (kind === "missing" ? (send ?? []) : []))
+    .filter((send) => (eventLog.lost(send.message!)?.at ?? Infinity) <= end.at);
+  return [...Map.groupBy(lost, ({ node, peer }) => `${node} ${peer}`).values()].map(([send]) =>
+    explainLoss(inquiry, send!, began, end),
+  );
+}
+
+/** The sentences about faults that the `known` ones do not name. */
+export function unnamed(
+  inquiry: Inquiry,
+  known: readonly Sentence[],
+  sentences: readonly Sentence[],
+): Sentence[] {
+  const keysOf = ({ events }: Sentence): string[] => inquiry.eventLog.withIds(events).map(faultKeyOf);
+  const named = new Set(known.flatMap(keysOf));
+  return sentences.filter(
+    (each) => namesFault(inquiry, [each]) && !keysOf(each).some((key) => named.has(key)),
+  );
+}
+
+/** Whether the sentences name a fault other than slow motion, which lengthens the timeouts of Raft too. */
+export const blames = (inquiry: Inquiry, sentences: readonly Sentence[]): boolean =>
+  namesFault(
+    inquiry,
+    sentences.filter(({ delay }) => delay?.kind !== "slow-motion"),
+  );
 
 const faultsOf = (inquiry: Inquiry, question: RecordedEvent, timeout: RecordedEvent): Sentence[] => {
   const reasons = silenceOf(inquiry, question, timeout, { name: raftResponsesTo(question) });

@@ -25,12 +25,11 @@ import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
 import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import { flowOf, type Leg, type RequestFlow } from "../flow.ts";
 import { type StrongFlow, strongFlowOf } from "../raft/flow.ts";
+import { pathAfterLoss } from "./catching-up.ts";
+import { isOfRaft, raftResponsesTo } from "./raft-messages.ts";
 import { roundTripsOf } from "./round-trips.ts";
 
 export const responseNames = ["REPLICATE_ACK", "READ_REPLY", "FORWARD_REPLY", "STALE"];
-
-export const raftResponsesTo = ({ name }: RecordedEvent): string[] =>
-  ["ACK", "REJECT", "REPLY"].map((end) => `${name}_${end}`);
 
 export function eventualWait(eventLog: EventLog, flow: RequestFlow, lead?: Path): Wait {
   const { began, request, legs } = flow;
@@ -65,7 +64,6 @@ function lostBefore(
   return lost?.message && eventLog.send(lost.message);
 }
 
-/** Heartbeats and votes name no request, so any message of Raft may be on the path. */
 export function strongWait(eventLog: EventLog, { began, steps, group }: StrongFlow, lead?: Path): Wait {
   const own = eventsOfRequest(eventLog, requestOf(began)!);
   const events = [...new Set([...own, ...steps.flatMap(({ first, last }) => [first, last ?? first])])].sort(
@@ -82,7 +80,7 @@ export function strongWait(eventLog: EventLog, { began, steps, group }: StrongFl
     since: began,
     lead,
     events,
-    isPart: ({ op, name }) => op !== "membership" || name === "HEARTBEAT",
+    isPart: isOfRaft,
     reasonFor,
   };
 }
@@ -126,14 +124,18 @@ export function pathOfRequest(inquiry: Inquiry, began: RecordedEvent, lead: Path
     reply === undefined ||
     isTimeout(inquiry, reply, wait) ||
     (fieldOf(reply, "ok") !== true && reply.at > until);
+  const end = Math.min(until, reply?.at ?? until);
+  const stalled = "steps" in flow ? pathAfterLoss(inquiry, flow, wait, isGivenUp ? end : reply) : undefined;
   if (!isGivenUp)
     return {
-      path: [...pathTo(inquiry, wait, reply), leaving(eventLog, reply)],
+      path: [...(stalled?.path ?? pathTo(inquiry, wait, reply)), leaving(eventLog, reply)],
       note: fieldOf(reply, "ok") ? done : undefined,
     };
-  const end = Math.min(until, reply?.at ?? until);
   const { path, isComplete } =
-    "steps" in flow ? missingOfStrong(inquiry, flow, wait, end) : missingOf(inquiry, flow, wait, began, end);
+    stalled ??
+    ("steps" in flow
+      ? missingOfStrong(inquiry, flow, wait, end)
+      : missingOf(inquiry, flow, wait, began, end));
   return { path, note: isComplete ? done : undefined };
 }
 

@@ -144,6 +144,21 @@ function wayOfWrite(lanes: Lanes, request: RequestId, events: readonly RecordedE
 const confirms = (ack: RecordedEvent, send: RecordedEvent) =>
   numberIn(ack, "round") >= numberIn(send, "round");
 
+/** The send of the leader's first answer to a question for a read index, if it was lost before the read failed. */
+function lostAnswerTo(
+  lanes: Lanes,
+  question: RecordedEvent | undefined,
+  reply: RecordedEvent | undefined,
+): RecordedEvent | undefined {
+  const arrival = question && lanes.arrival(question);
+  if (question === undefined || arrival === undefined || fieldOf(reply, "ok") !== false) return undefined;
+  const send = lanes
+    .after(arrival, "send", "READ_INDEX_REPLY")
+    .find((each) => each.peer === question.node && numberIn(each, "number") >= numberIn(question, "number"));
+  const lost = send && lanes.eventLog.lost(send.message!);
+  return lost !== undefined && lost.at <= reply!.at ? send : undefined;
+}
+
 function wayOfRead(lanes: Lanes, began: RecordedEvent, reply: RecordedEvent | undefined): Way {
   const questions = [...lanes.after(began, "send", "READ_INDEX", reply)];
   // A question covers all reads up to its number, so any answer to a question after the beginning serves this read.
@@ -155,8 +170,11 @@ function wayOfRead(lanes: Lanes, began: RecordedEvent, reply: RecordedEvent | un
         (lanes.arrival(each)?.at ?? Infinity) <= answer.at,
     );
   const answer = lanes.after(began, "receive", "READ_INDEX_REPLY", reply).find(questionOf);
-  const answered = answer?.message === undefined ? undefined : lanes.eventLog.send(answer.message);
   const question = answer === undefined ? questions[0] : questionOf(answer);
+  const answered =
+    answer?.message === undefined
+      ? lostAnswerTo(lanes, question, reply)
+      : lanes.eventLog.send(answer.message);
   const decided = answered ?? (fieldOf(reply, "ok") === true ? reply : undefined);
   const steps: FlowStep[] = [];
   if (question !== undefined)
