@@ -1,5 +1,4 @@
 /** Short storms under a load with the retrying client, for each way to ask the store. The store is correct, so none may fail. */
-import { nativeHasher } from "../../../main/scenario/native-hasher.ts";
 import { checkAnswers } from "../../../shared/checks/check-answers.ts";
 import { historyToJsonLines } from "../../../shared/checks/reading/json-lines.ts";
 import { SessionHistory } from "../../../shared/checks/recorded/session-history.ts";
@@ -157,7 +156,7 @@ const playRetryStorm = (name: WayName, seed: number, client: Partial<RetryPolicy
     seed,
     version: "test",
     buggify: seed % 2 === 0,
-    hasher: nativeHasher(),
+    hasher: null,
   });
 
 /** The sentences with which a run, its history file or its recording accuses the store. */

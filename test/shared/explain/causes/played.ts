@@ -1,5 +1,4 @@
 /** A scenario that comes with the program, simulated, and ready to be asked questions. */
-import { nativeHasher } from "../../../../main/scenario/native-hasher.ts";
 import { Inquiry } from "../../../../shared/explain/explanation.ts";
 import { scenarioSchema, type ScenarioSource } from "../../../../shared/scenario/schema.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
@@ -25,7 +24,7 @@ export function playedSource(
     seed,
     version: "test",
     buggify: false,
-    hasher: nativeHasher(),
+    hasher: null,
   });
   const { eventLog, causality } = recorded(change(record.events));
   const find = (query: string): RecordedEvent[] => eventLog.all.filter(queryOf(termsOf(query)).isMatch);

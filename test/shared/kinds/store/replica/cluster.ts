@@ -2,6 +2,7 @@
  * Several replicas in one process, with virtual time: each message takes 1 ms, disks are objects, links can be cut.
  * It keeps the duties of a host and asserts, at every step, what must hold of every output.
  */
+import assert from "node:assert";
 import { expect } from "vitest";
 import { noRarePaths, type RarePaths } from "../../../../../shared/buggify.ts";
 import type { Call, CallOutcome } from "../../../../../shared/kinds/store/tables/runtime.ts";
@@ -316,7 +317,7 @@ export class Cluster {
     let counter = before[node] ?? 0;
     for (const event of output.events) {
       const own = event.clock![node]!;
-      expect(own, `${node}: ${event.name}`).toBeGreaterThan(counter);
+      assert(own > counter, `${node}: ${event.name} has the counter ${own} after ${counter}`);
       counter = own;
       const dot = event.name === "stored" ? (event.detail!["dot"] as string) : "";
       if (dot === `${node}:${own}` || !dot.startsWith(`${node}:`)) continue;
@@ -324,7 +325,7 @@ export class Cluster {
       expect(Number(dot.split(":")[1]), "a dot is the counter of its event").toBeLessThan(own);
     }
     for (const { envelope } of output.messages) {
-      expect(this.#messageIds.has(envelope.id), `message id ${envelope.id} used twice`).toBe(false);
+      assert(!this.#messageIds.has(envelope.id), `message id ${envelope.id} used twice`);
       this.#messageIds.add(envelope.id);
     }
   }
@@ -340,6 +341,7 @@ const isMembership = ({ body }: Envelope) =>
 
 /** The disk after an output has been committed: written out field by field, whatever any store makes of it. */
 function stored(disk: Restored, { mutations, operations }: Output, clock: VectorClock): Restored {
+  if (mutations.length + operations.length === 0) return { ...disk, clock };
   const keys = new Map(disk.keys);
   const hints = new Map(disk.hints.map((hint) => [`${hint.target} ${hint.key}`, hint]));
   const rows = new Map(Array.from(disk.tables ?? [], (row) => [rowName(row), row]));

@@ -1,5 +1,4 @@
 /** A simulated strong cluster with two groups, a learner and short logs, in a storm. */
-import { nativeHasher } from "../../../../../../main/scenario/native-hasher.ts";
 import { Inquiry } from "../../../../../../shared/explain/explanation.ts";
 import { scenarioSchema } from "../../../../../../shared/scenario/schema.ts";
 import { simulate } from "../../../../../../shared/simulation/simulate.ts";
@@ -17,7 +16,7 @@ export function stormy(reads: "index" | "local" = "index"): Inquiry {
     calm: "3s",
     expect: [{ check: { model: "kv", is: "valid" } }],
   });
-  const { record } = simulate({ scenario, seed: 2, version: "test", buggify: false, hasher: nativeHasher() });
+  const { record } = simulate({ scenario, seed: 2, version: "test", buggify: false, hasher: null });
   const { eventLog, causality } = recorded(record.events);
   return new Inquiry(eventLog, causality);
 }
