@@ -16,6 +16,10 @@ export interface Disc extends Point {
 
 export interface Wish<Form extends Extent> {
   readonly beside: Disc;
+  /** Other discs beside which it may stand, such as further points of its link. */
+  readonly elsewhere?: readonly Disc[];
+  /** True when it gives way: no number of such labels is worth the loss of another. */
+  readonly isMinor?: boolean;
   /** The direction in which the label should stand. */
   readonly towards: Point;
   /** The label, then shorter forms of it for when there is no room. */
@@ -36,32 +40,43 @@ const directions: readonly Point[] = [
   ...[1, -1].flatMap((x) => [1, -1].map((y) => ({ x: x * Math.SQRT1_2, y: y * Math.SQRT1_2 }))),
 ];
 
+/** A form at its place. `anchor` is the middle of the disc beside which it stands. */
+export type Placed<Form> = Form & Point & { readonly anchor: Point };
+
+interface Wording extends Extent {
+  readonly isPartial?: boolean;
+}
+
 /** Earlier wishes choose first. The answer has one entry for each wish: null when no form of it fits. */
 export function placeLabels<Form extends Extent>(
   wishes: readonly Wish<Form>[],
   avoided: readonly Disc[],
   bounds: Box,
   gap: number,
-): ((Form & Point) | null)[] {
-  const taken: Box[] = [];
-  return wishes.map(({ beside, towards, forms, reaches = [1], outside = [], within = bounds }) => {
+  standing: readonly Box[] = [],
+): (Placed<Form> | null)[] {
+  const taken = [...standing];
+  return wishes.map((wish) => {
+    const { towards, forms, reaches = [1], outside = [], within = bounds } = wish;
     const along = ({ x, y }: Point) => x * towards.x + y * towards.y;
     const ordered = directions.toSorted((a, b) => along(b) - along(a));
-    const isFree = (box: Box) =>
+    const isFree = (box: Box, beside: Disc) =>
+      taken.every((other) => !overlap(box, other, gap)) &&
       !isInside(box, outside) &&
       distanceTo(box, beside) >= beside.radius &&
-      avoided.every((disc) => distanceTo(box, disc) >= disc.radius + gap / 2) &&
-      taken.every((other) => !overlap(box, other, gap));
+      avoided.every((disc) => distanceTo(box, disc) >= disc.radius + gap / 2);
     for (const form of forms) {
       if (form.width > within.width || form.height > within.height) continue;
-      const box = ordered
-        .flatMap((way) =>
-          reaches.map((reach) => inside(inside(boxAt(beside, way, form, gap * reach), within), bounds)),
-        )
-        .find(isFree);
-      if (box === undefined) continue;
-      taken.push(box);
-      return { ...form, x: box.x, y: box.y };
+      for (const beside of [wish.beside, ...(wish.elsewhere ?? [])]) {
+        const box = ordered
+          .flatMap((way) =>
+            reaches.map((reach) => inside(inside(boxAt(beside, way, form, gap * reach), within), bounds)),
+          )
+          .find((each) => isFree(each, beside));
+        if (box === undefined) continue;
+        taken.push(box);
+        return { ...form, x: box.x, y: box.y, anchor: { x: beside.x, y: beside.y } };
+      }
     }
     return null;
   });
@@ -70,18 +85,53 @@ export function placeLabels<Form extends Extent>(
 const furtherReaches = [2.5, 4.5, 7, 10];
 const triesMax = 4;
 
-/** Tries again while labels are missing or partial: those then choose first, and may stand further away. */
-export function placeAll<Form extends Extent & { readonly isPartial?: boolean }>(
+/**
+ * Places as many whole labels as it can. A large form of one label may take the room that a small form of another
+ * needs. So if labels are still missing or partial, all start with their smallest whole forms, and then grow.
+ */
+export function placeAll<Form extends Wording>(
   wishes: readonly Wish<Form>[],
   avoided: readonly Disc[],
   bounds: Box,
   gap: number,
-): ((Form & Point) | null)[] {
+): (Placed<Form> | null)[] {
+  const usual = placeInTurns(wishes, avoided, bounds, gap);
+  if (lossOf(wishes, usual) === 0) return usual;
+  const modest = wishes.map((wish) => ({ ...wish, forms: wish.forms.toSorted(smallestWholeFirst) }));
+  const placed = placeInTurns(modest, avoided, bounds, gap);
+  if (lossOf(wishes, placed) >= lossOf(wishes, usual)) return usual;
+  for (const [index, wish] of wishes.entries()) {
+    const others = placed.flatMap((label, at) => (at === index ? [] : (label ?? [])));
+    const forms = wish.forms.filter(({ isPartial }) => isPartial !== true);
+    const [grown] = placeLabels([{ ...wish, forms }], avoided, bounds, gap, others);
+    placed[index] = grown ?? placed[index]!;
+  }
+  return placed;
+}
+
+const smallestWholeFirst = (a: Wording, b: Wording): number =>
+  a.isPartial === true || b.isPartial === true
+    ? Number(a.isPartial === true) - Number(b.isPartial === true)
+    : a.width * a.height - b.width * b.height;
+
+const isLacking = ({ forms }: Wish<Wording>, label: Wording | null): boolean =>
+  forms.length > 0 && (label === null || label.isPartial === true);
+
+const lossOf = (wishes: readonly Wish<Wording>[], placed: readonly (Wording | null)[]): number =>
+  wishes
+    .filter((wish, index) => isLacking(wish, placed[index]!))
+    .reduce((sum, { isMinor }) => sum + (isMinor === true ? 1 : wishes.length), 0);
+
+/** Tries again while labels are missing or partial: those then choose first, and may stand further away. */
+function placeInTurns<Form extends Wording>(
+  wishes: readonly Wish<Form>[],
+  avoided: readonly Disc[],
+  bounds: Box,
+  gap: number,
+): (Placed<Form> | null)[] {
   const numbered = wishes.map((wish, index) => ({ ...wish, index }));
   const lacking = (placed: readonly (Form | null)[]) =>
-    numbered.filter(
-      ({ index, forms }) => forms.length > 0 && (placed[index] === null || placed[index]!.isPartial),
-    );
+    numbered.filter((wish) => isLacking(wish, placed[wish.index]!));
   let best = placeLabels(wishes, avoided, bounds, gap);
   let [order, left] = [numbered, lacking(best)];
   for (let tries = 1; tries < triesMax && left.length > 0; tries++) {
@@ -91,7 +141,7 @@ export function placeAll<Form extends Extent & { readonly isPartial?: boolean }>
     for (const [turn, label] of placeLabels(order, avoided, bounds, gap).entries())
       placed[order[turn]!.index] = label;
     left = lacking(placed);
-    if (left.length < lacking(best).length) best = placed;
+    if (lossOf(wishes, placed) < lossOf(wishes, best)) best = placed;
   }
   return best;
 }

@@ -119,9 +119,7 @@ export function placeMapLabels(given: Given): PlacedLabels {
   const wishes = [...ofNodes, ...faults.map((link) => ofLink(link, given)), ...ofBorder(given)];
   const placed = placeAll(wishes, avoided, bounds, em * 0.35);
   return {
-    labels: placed.flatMap((label, index) =>
-      label === null ? [] : { ...label, node: ranked[index]?.node, anchor: wishes[index]!.beside },
-    ),
+    labels: placed.flatMap((label, index) => (label === null ? [] : { ...label, node: ranked[index]?.node })),
     folded: ranked.filter((_, index) => placed[index]?.isPartial ?? ofNodes[index]!.forms.length > 0),
     usual: usual && { ...usual, text: shorten(usual.text, 14) },
     isCrowded,
@@ -149,17 +147,24 @@ function faultTexts(link: ShownLink): string[] {
 
 function ofLink(link: ShownLink, { layout, size: { width, height }, heldIn }: Given): Wish<Label> {
   const { em } = layout;
-  const middle = along(routeOf(link, layout), 0.5);
+  const route = routeOf(link, layout);
+  const pointAt = (share: number): Disc => ({ ...along(route, share), radius: em * 0.4 });
+  const middle = pointAt(0.5);
   const look = link.there?.blocked === true || link.back?.blocked === true ? "down" : "warning";
   const held = heldIn((...ends) => ends.includes(link.a) && ends.includes(link.b));
   const rows = [...faultTexts(link), ...(held === null ? [] : [held])].map((text) => [
     { text, look } as const,
   ]);
   return {
-    beside: { ...middle, radius: em * 0.4 },
+    beside: middle,
+    elsewhere: [0.35, 0.65, 0.2, 0.8].map(pointAt),
+    isMinor: true,
     reaches: [1, 3],
     towards: { x: middle.x - width / 2, y: middle.y - height / 2 },
-    forms: rows.length === 0 ? [] : [labelOf(rows, em), labelOf(rows.slice(0, 1), em)],
+    forms:
+      rows.length === 0
+        ? []
+        : [labelOf(rows, em), { ...labelOf(rows.slice(0, 1), em), isPartial: rows.length > 1 }],
   };
 }
 
@@ -173,6 +178,7 @@ function ofBorder({ layout: { borders, places, em }, heldIn }: Given): Wish<Labe
   return [
     {
       beside: { ...between(border, 0.92), radius: em * 0.4 },
+      isMinor: true,
       towards: { x: -1, y: 0 },
       reaches: [1, 3],
       forms,

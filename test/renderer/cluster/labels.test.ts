@@ -1,17 +1,31 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ellipsise } from "../../../shared/text/abbreviate.ts";
-import { distanceTo, overlap, placeLabels } from "../../../renderer/cluster/labels.ts";
+import {
+  type Disc,
+  distanceTo,
+  type Extent,
+  type Wish,
+  overlap,
+  placeAll,
+  placeLabels,
+} from "../../../renderer/cluster/labels.ts";
 
 const bounds = { x: 150, y: 100, width: 300, height: 200 };
 const down = { x: 0, y: 1 };
+const discAt = (x: number): Disc => ({ x, y: 10, radius: 1 });
+const wishAt = (x: number, ...widths: number[]): Wish<Extent> => ({
+  beside: discAt(x),
+  towards: down,
+  forms: widths.map((width) => ({ width, height: 20 })),
+});
 
 describe("labels", () => {
   it("stand where they are wanted, and take a shorter form where the whole one has no room", () => {
     const beside = { x: 150, y: 100, radius: 20 };
     const forms = [400, 40].map((width) => ({ width, height: 20 }));
     expect(placeLabels([{ beside, towards: down, forms }], [beside], bounds, 4)).toEqual([
-      { x: 150, y: 134, width: 40, height: 20 },
+      { x: 150, y: 134, width: 40, height: 20, anchor: { x: 150, y: 100 } },
     ]);
   });
 
@@ -48,6 +62,29 @@ describe("labels", () => {
       }
     });
     await fc.assert(property);
+  });
+
+  describe("in a strip with room for one row", () => {
+    const strip = { x: 100, y: 10, width: 200, height: 20 };
+    const widthsOf = (...wishes: Wish<Extent>[]) =>
+      placeAll(wishes, [], strip, 4).map((label) => label?.width);
+
+    it("take smaller forms if all fit then, and keep the largest that leave the room", () => {
+      expect(widthsOf(wishAt(0, 180, 120, 40), wishAt(200, 180, 60))).toEqual([120, 60]);
+    });
+
+    it("leave out minor labels before another one", () => {
+      const minor = [0, 200].map((x) => ({ ...wishAt(x, 60), isMinor: true }));
+      expect(widthsOf(...minor, wishAt(0, 180))).toEqual([undefined, undefined, 180]);
+    });
+
+    it("move to another point of their link", () => {
+      const ofLink = { ...wishAt(50, 60), elsewhere: [discAt(200)] };
+      expect(placeAll([wishAt(0, 120), ofLink], [], strip, 4)).toMatchObject([
+        { width: 120 },
+        { anchor: { x: 200 } },
+      ]);
+    });
   });
 
   it("cut a long text between characters", () => {
