@@ -12,6 +12,7 @@ import { stripeOf } from "./draw-lanes.ts";
 import { beside, either, level, type Line, type Places } from "./labels.ts";
 import { around, cross, onCircle, type Point, type Shape } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
+import { ringReach } from "./window-rows.ts";
 
 /** A hint changes no lane, so it stays in the background. */
 export const keepsHint = ({ lead }: Mark): boolean => lead.name === "hint-kept";
@@ -61,7 +62,7 @@ function colourOf(sheet: Sheet, mark: Mark): string {
 
 /** Arrows end at this distance from the middle of a mark. */
 export function radiusOf({ focus, em, rows, frame }: Sheet, mark: Mark): number {
-  if (focus.selected.includes(mark)) return Math.min(em * 1.2, rows.pitch * 0.48);
+  if (focus.selected.includes(mark)) return Math.min(em * ringReach, rows.pitch * 0.48);
   if (focus.marked.has(mark)) return Math.min(em * 0.8, rows.pitch * 0.42);
   if (focus.slide?.stress?.has(mark) === true) return em * (mark.kind === "step" ? 0.55 : 0.68);
   const most = Math.min(rows.pitch * 0.3, frame.unit * 0.5);

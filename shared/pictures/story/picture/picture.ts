@@ -26,6 +26,8 @@ import type { Row } from "./rows.ts";
 import { around, type Box, overlaps, type Point, type Shape, verticalLine } from "../../drawing/shapes.ts";
 import { type Focus, type Frame, Sheet } from "./sheet.ts";
 import { cutInside, cutSooner } from "./shorter-labels.ts";
+import { heights } from "./window-rows.ts";
+import { heightOfLines } from "../../drawing/text.ts";
 import { ellipsise } from "../../../text/abbreviate.ts";
 
 export interface Picture {
@@ -39,7 +41,7 @@ export interface Picture {
   /** The nodes that have no lane, because they took no part in what is in sight. */
   readonly idle: readonly NodeId[];
   /** The labels that the window counts instead of drawing them. They appear when somebody zooms in. */
-  readonly folded: readonly { readonly text: string; readonly anchor: Point }[];
+  readonly folded: readonly { readonly text: string; readonly anchor: Point; readonly height: number }[];
   /** The pixel of a place on the axis, and the place at a pixel. */
   readonly px: (x: number) => number;
   readonly placeAt: (px: number) => number;
@@ -59,12 +61,29 @@ export interface Picture {
 const leadersMax = 40;
 const airMax = 4;
 
-/** In the window, the lanes move apart until each label has room. */
+/**
+ * In the window, the lanes move apart until each label has room. A label of several lines may be too high even then, as
+ * between two partitions. Its lane then gets the height of that label, and the others start close together again.
+ */
 export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
   const sheet = new Sheet(story, frame, focus);
   const [picture, air] = [drawn(sheet), (frame.air ?? 0) + 1];
-  const isFinal = picture.folded.length === 0 || sheet.isSqueezed || air > airMax;
-  return isFinal ? picture : pictureOf(story, { ...frame, air }, focus);
+  if (picture.folded.length === 0 || sheet.isSqueezed) return picture;
+  if (air <= airMax) return pictureOf(story, { ...frame, air }, focus);
+  const headroom = headroomFor(picture, frame.em);
+  if (frame.headroom !== undefined || headroom.size === 0) return picture;
+  const higher = pictureOf(story, { ...frame, air: 1, headroom }, focus);
+  return higher.folded.length < picture.folded.length ? higher : picture;
+}
+
+/** For each lane with folded labels of several lines, the height of the highest. */
+function headroomFor({ folded, rows }: Picture, em: number): Map<NodeId, number> {
+  return new Map(
+    rows.flatMap(({ nodes, y }) => {
+      const height = Math.max(...folded.flatMap((label) => (label.anchor[1] === y ? label.height : [])));
+      return height > heights.text * em ? [[nodes[0]!, height]] : [];
+    }),
+  );
 }
 
 function drawn(sheet: Sheet): Picture {
@@ -107,7 +126,7 @@ function drawn(sheet: Sheet): Picture {
       lines: [line],
     } = label;
     if (frame.slide === undefined && isAnchoredIn(bounds, label))
-      folded.push({ text: line!.text, anchor: label.anchor! });
+      folded.push({ text: line!.text, anchor: label.anchor!, height: heightOfLines(label.lines) });
     if (isOptional !== true) missing.push(line!.text);
     else if (group !== undefined) omissions += 1;
   };

@@ -86,6 +86,8 @@ export interface Frame {
   readonly measure: Measure;
   /** In the window: how many lines of text fit between two lanes at least. By default one, or less if that saves scrolling. */
   readonly air?: number;
+  /** In the window: the height in pixels of a label that must fit above a lane, by the lane's first node. */
+  readonly headroom?: ReadonlyMap<NodeId, number>;
   readonly notes?: readonly {
     readonly id: string;
     readonly at: TimeMs;

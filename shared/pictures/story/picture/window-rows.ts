@@ -21,6 +21,8 @@ const slack = 0.12;
 const slackForKeys = 0.75;
 /** In the same unit: the margin below the last lane, where the line of its fault lies. */
 const marginMin = 0.4;
+/** In the same unit: the radius of the ring around a selected mark. */
+export const ringReach = 1.2;
 
 const sumOf = (gaps: readonly number[]): number => gaps.reduce((sum, gap) => sum + gap, 0);
 
@@ -111,12 +113,13 @@ function leastOf(sheet: BlankSheet, lanes: readonly Lane[]): { reaches: number[]
     const [a, b] = [lanes[index - 1]?.nodes[0], lane?.nodes[0]];
     const isCut = cuts.some(({ cut }) => cut.includes(`${a}>${b}`) || cut.includes(`${b}>${a}`));
     const hasRole = story.roles.some((role) => role.node === a && sheet.spanOf(role) !== null);
-    return (
-      (reaches[index - 1] ?? 0) +
-      (reaches[index] ?? 0) +
-      text +
-      (isCut ? heights.text : hasRole ? 0.4 : 0) * em
-    );
+    const [above, own] = [reaches[index - 1] ?? 0, reaches[index] ?? 0];
+    const usual = above + own + text + (isCut ? heights.text : hasRole ? 0.4 : 0) * em;
+    const label = b && frame.headroom?.get(b);
+    if (label === undefined) return usual;
+    const needed = Math.max(own, ringReach * em) + label + marginMin * 2 * em;
+    // The line of a partition runs halfway between two lanes.
+    return Math.max(usual, isCut ? needed * 2 : above + needed);
   });
   return { reaches, gaps };
 }

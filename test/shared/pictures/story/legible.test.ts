@@ -45,6 +45,21 @@ test("an overview counts the labels that it has no room for", () => {
   expect(picture.folded.map(({ text }) => text)).toContain(long.bars[3]!.text);
 });
 
+test("a label of many lines makes room for itself between two partitions", () => {
+  const cut = short.faults.find((fault) => fault.kind === "partition")!;
+  const { nodes } = short;
+  const mark = short.marks.findLast((each) => each.node === nodes[1])!;
+  const high = { ...mark, note: Array.from({ length: 10 }, (_, index) => `line ${index + 1}`).join("\n") };
+  const pairs = nodes.flatMap((from) => nodes.flatMap((to) => (from === to ? [] : `${from}>${to}`)));
+  const { picture } = sceneWith({
+    ...short,
+    marks: short.marks.map((each) => (each === mark ? high : each)),
+    faults: [{ ...cut, from: 0, to: null, groups: nodes.map((node) => [node]), cut: pairs }],
+  });
+  expect(picture.folded).toEqual([]);
+  expect(textsIn(picture.layers.flat()).map(({ text }) => text)).toContain("line 10");
+});
+
 test("idle nodes lose their lanes, but not in a cluster of five or on the first screen", async () => {
   const [five, many] = [await seatStory(5, 8), await seatStory(16, 1)];
   const empty = { ...many, marks: [], arrows: [], stubs: [], bars: [], bands: [], faults: [], columns: [] };
