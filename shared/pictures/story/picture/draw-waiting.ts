@@ -1,7 +1,8 @@
 /** Draws the messages that wait to be chosen: each is a dashed arrow to a badge in front of its receiver. */
-import { around, crosses, overlaps, type Point, towards } from "../../drawing/shapes.ts";
+import { around, type Box, crosses, overlaps, type Point, towards } from "../../drawing/shapes.ts";
 import type { Stub, Waiting } from "../types.ts";
 import { heightOf } from "./cuts.ts";
+import { radiusOf } from "./draw-marks.ts";
 import { drawHead, drawLine } from "./draw-messages.ts";
 import { level } from "./labels.ts";
 import { priorities } from "./priorities.ts";
@@ -26,8 +27,22 @@ function heightsOf(sheet: Sheet, { from, receivers }: Stub, start: number): numb
   return way > 0 ? passed.toReversed() : passed;
 }
 
+/** The marks in sight. Between lanes that are close together, a badge reaches as far as they do. */
+function markBoxes(sheet: Sheet): Box[] {
+  return sheet.story.marks.flatMap((mark) => {
+    const centre = sheet.sees(mark.x) ? sheet.pointOf(mark) : null;
+    return centre === null ? [] : around(centre, radiusOf(sheet, mark));
+  });
+}
+
 /** The badge stays in sight when its send has left the picture. */
-function badgePlace(sheet: Sheet, stub: Stub, start: Point, badges: readonly Point[]): Point {
+function badgePlace(
+  sheet: Sheet,
+  stub: Stub,
+  start: Point,
+  badges: readonly Point[],
+  marks: readonly Box[],
+): Point {
   const { em, plot, lines } = sheet;
   const boxAt = (place: Point) => around(place, em * (badgeRadius + 0.1));
   const rows = heightsOf(sheet, stub, start[1]).map((y) =>
@@ -43,9 +58,15 @@ function badgePlace(sheet: Sheet, stub: Stub, start: Point, badges: readonly Poi
     ...columns.filter((x) => x > start[0]).toReversed(),
     ...columns.filter((x) => x <= start[0]),
   ];
-  for (const row of [...rows, ...further.map((x) => rows.map(([first]): Point => [x, first![1]]))]) {
-    const free = row.filter((place) => !badges.some((badge) => overlaps(boxAt(badge), boxAt(place))));
-    if (free.length > 0) return free.find(isClear) ?? free[0]!;
+  const choices = [...rows, ...further.map((x) => rows.map(([first]): Point => [x, first![1]]))];
+  for (const avoided of [marks, []]) {
+    const isFree = (place: Point) =>
+      !badges.some((badge) => overlaps(boxAt(badge), boxAt(place))) &&
+      !avoided.some((mark) => overlaps(mark, around(place, em * badgeRadius)));
+    for (const row of choices) {
+      const free = row.filter(isFree);
+      if (free.length > 0) return free.find(isClear) ?? free[0]!;
+    }
   }
   return rows[0]![0]!;
 }
@@ -92,10 +113,11 @@ export function drawWaiting(sheet: Sheet): void {
     .filter(({ waiting }) => waiting !== undefined)
     .sort((a, b) => a.from.x - b.from.x || rise(b) - rise(a));
   const badges: Point[] = [];
+  const marks = stubs.length === 0 ? [] : markBoxes(sheet);
   for (const stub of stubs) {
     const start = sheet.pointOf(stub.from);
     if (start === null || start[0] > sheet.plot.right) continue;
-    const end = badgePlace(sheet, stub, start, badges);
+    const end = badgePlace(sheet, stub, start, badges, marks);
     badges.push(end);
     drawOne(sheet, stub, stub.waiting!, start, end);
   }

@@ -1,6 +1,8 @@
 /** The arrows of messages that wait in the lab. */
 import { expect, it } from "vitest";
-import { overlaps } from "../../../../shared/pictures/drawing/shapes.ts";
+import { around, overlaps } from "../../../../shared/pictures/drawing/shapes.ts";
+import { latest } from "../../../../shared/pictures/story/picture/view.ts";
+import type { Story } from "../../../../shared/pictures/story/types.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { drawn, storyOfKeys } from "./draw-story.ts";
@@ -28,6 +30,20 @@ async function writing(nodes: number, isStrong: boolean) {
   return { lab, listed, story, badges };
 }
 
+/** Whether a badge touches a selected mark that follows the last one on some lane, when the lanes are close together. */
+function coversLaterMark(story: Story): boolean {
+  const last = story.marks.at(-1)!;
+  return story.nodes.some((node) => {
+    const mark = { ...last, node, x: last.x + 1.5 };
+    const longer = { ...story, marks: [...story.marks, mark] };
+    const { shapes, rows, px } = drawn(longer, { selected: [mark] }, latest, { width: 1110, height: 120 });
+    const ring = around([px(mark.x), rows.find(({ nodes }) => nodes.includes(node))!.y], 14);
+    return shapes.some(
+      (shape) => shape.kind === "box" && shape.target?.kind === "waiting" && overlaps(shape.box, ring),
+    );
+  });
+}
+
 it.each([false, true])("gives each message a badge, and then an arrow (strong: %s)", async (isStrong) => {
   const { lab, listed, story, badges } = await writing(5, isStrong);
   await lab.call("hand.duplicate", { id: listed()[0]!.id });
@@ -35,6 +51,7 @@ it.each([false, true])("gives each message a badge, and then an arrow (strong: %
     const boxes = badges();
     expect(boxes).toHaveLength(listed().length);
     expect(boxes.filter((a) => boxes.some((b) => a !== b && overlaps(a, b)))).toEqual([]);
+    expect(coversLaterMark(story())).toBe(false);
     const { id, messageId } = listed()[0]!;
     await lab.call("hand.deliver", { id });
     expect(story().arrows.map(({ to }) => to.events[0]!.message)).toContain(messageId);
