@@ -8,14 +8,14 @@ import { decisionsOfStep, describeStepDecision } from "../../../trace/decisions/
 import { type DemonstrationStep, stepsOf } from "../../../trace/demonstration/steps.ts";
 import { EventLog } from "../../../trace/event-log.ts";
 import { outlineOf } from "../../../trace/outline/outline.ts";
-import { type Measure, scaled } from "../../drawing/shapes.ts";
+import { clamp, type Measure, scaled } from "../../drawing/shapes.ts";
 import { dropsCaption, groupsOf } from "../../slides/added/steps.ts";
 import { endOf, slideAt } from "../../slides/demonstration.ts";
 import type { Diagram } from "../../slides/diagram/diagram.ts";
 import { Moments } from "../../slides/shot.ts";
 import { diagramOf } from "../diagram/diagram.ts";
 import { pixelsPerCm } from "../diagram/sizes.ts";
-import type { Block, Column } from "./column.ts";
+import { type Block, Column } from "./column.ts";
 import { comparedTable } from "./compared-table.ts";
 import { writeIllustration } from "./illustration.ts";
 import { asLine } from "./sections.ts";
@@ -24,7 +24,7 @@ import { labelledTable } from "../../../trace/keys/actor-labels.ts";
 /** The type of a slide is then as large as the text of a page. */
 const zoom = 0.75;
 /** In pixels of a slide. */
-const diagramHeights = { lane: 160, rest: 260, most: 1_000 };
+const diagramHeights = { lane: 160, laneMin: 46, rest: 260, most: 1_000 };
 const gap = 20;
 
 /** The steps of each page. Of those before delivery by hand began, only the last has a page. */
@@ -58,15 +58,22 @@ function stoppedAt(whole: EventLog, step: DemonstrationStep): Stopped {
   return { eventLog, step: stepsOf(outlineOf(eventLog)).at(-1) ?? step, diagram };
 }
 
-function drawn({ diagram }: Stopped, { width, measure }: Column): Block {
-  const { lane, rest, most } = diagramHeights;
-  const height = Math.min(most, rest + lane * diagram.nodes.length);
+/** It is lower than usual if the page has only so much `room`, as long as its lanes stay legible. */
+function drawn({ diagram }: Stopped, { width, measure }: Column, room: number): Block {
+  const { lane, laneMin, rest, most } = diagramHeights;
+  const heightWith = (pitch: number): number => Math.min(most, rest + pitch * diagram.nodes.length);
+  const height = clamp(Math.floor(room / zoom), heightWith(laneMin), heightWith(lane));
   const { layers } = diagram.draw({ width: width / zoom, height, measure }, null);
   return { shapes: layers.flat().map((shape) => scaled(shape, zoom)), height: height * zoom };
 }
 
 /** The decision of the last of these steps with the numbers that were compared, and the state after it. */
-export function writeStepPage(column: Column, whole: EventLog, steps: readonly DemonstrationStep[]): void {
+export function writeStepPage(
+  column: Column,
+  whole: EventLog,
+  steps: readonly DemonstrationStep[],
+  heightMax: number,
+): void {
   const stopped = stoppedAt(whole, steps.at(-1)!);
   const { eventLog, step, diagram } = stopped;
   column.write("title", stepsTitle([...steps.slice(0, -1), step]));
@@ -78,9 +85,11 @@ export function writeStepPage(column: Column, whole: EventLog, steps: readonly D
   const values = diagram.story.bands.flatMap((band) => band.values);
   const toneOf = (dot?: string) => values.find(({ id }) => id === dot)?.tone ?? "value-old";
   if (compared !== undefined) column.add(comparedTable(compared, column, toneOf), gap);
-  column.add(drawn(stopped, column), gap);
+  const below = new Column(column.width, column.measure);
   const illustration = stepIllustrationOf(eventLog);
-  if (illustration !== null) writeIllustration(column, illustration);
+  if (illustration !== null) writeIllustration(below, illustration);
+  column.add(drawn(stopped, column, heightMax - column.height - gap - below.height), gap);
+  column.add(below);
 }
 
 /** Whether the diagram of the last step lacks the first ones. Otherwise the whole diagram would repeat it. */

@@ -136,7 +136,7 @@ export function pagesOf(choice: Choice, measure: Measure, widthCm?: number, areP
     pageOf(summaryId, stepsTitle(some), () => {
       const column = newColumn();
       column.write("quiet", asLine(choice.title));
-      writeStepPage(column, episodes.inquiry.eventLog, some);
+      writeStepPage(column, episodes.inquiry.eventLog, some, roomHeight);
       return column;
     });
   const ofDiagram = (diagram: Block, index: number): Page =>

@@ -2,6 +2,8 @@
 import { expect, it } from "vitest";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { episodesIn } from "../../../../shared/explain/episodes/episodes.ts";
+import { Column } from "../../../../shared/pictures/handouts/episodes/column.ts";
+import { writeStepPage } from "../../../../shared/pictures/handouts/episodes/demonstration.ts";
 import { type Page, pagesOf } from "../../../../shared/pictures/handouts/episodes/pages.ts";
 import type { Sheet } from "../../../../shared/pictures/handouts/sheet.ts";
 import { stepsOf } from "../../../../shared/trace/demonstration/steps.ts";
@@ -66,6 +68,13 @@ it.each([
   expect(pages.map(wordsOf)).toContainEqual(expect.stringMatching(numbers));
   const steps = stepsOf(outlineOf(EventLog.of(events)));
   expect(pages).toHaveLength(steps.length);
+  const heightWithin = (heightMax: number): number => {
+    const column = new Column(1030, measure);
+    writeStepPage(column, EventLog.of(events), steps.slice(-1), heightMax);
+    return column.height;
+  };
+  const lower = heightWithin(Infinity) - 100;
+  expect(heightWithin(lower), "the diagram gives way on a full page").toBeLessThanOrEqual(lower);
   for (const [index, { until }] of steps.slice(0, -1).entries()) {
     const stopped = handoutOf(events.filter(({ at }) => at <= until!));
     expect(stopped[index + 1]!.draw().shapes).toEqual(pages[index]!.shapes);
