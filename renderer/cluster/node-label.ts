@@ -90,7 +90,14 @@ export function labelForms(
   // Without its words, a value in the log would look like one that is applied.
   const applied = (lengthMax: number) =>
     chips(lengthMax).filter((_, index) => !groups[index]!.values[0]!.isLogged);
-  const partial = [[...applied(6), ...status], [...applied(0), ...status], status];
+  // The leader is what a reader looks for first.
+  const leads = notes.filter(([note]) => note!.text === facts.leads);
+  const partial = [
+    ...(leads.length === 0 ? [] : [[...applied(6), ...status, ...leads]]),
+    [...applied(6), ...status],
+    [...applied(0), ...status],
+    status,
+  ];
   const formsOf = (all: readonly (readonly Row[])[], size: number) =>
     all
       .filter((rows) => rows.length > 0)

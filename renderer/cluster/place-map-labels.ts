@@ -44,8 +44,8 @@ export interface PlacedLabels {
 /** With more faulty links than this, they have no words. */
 export const wordedLinksMax = 4;
 
-const rank = ({ holds, status, isLeader }: NodeFacts) =>
-  status !== "running" ? 0 : holds.length > 0 || isLeader === true ? 1 : 2;
+const rank = ({ holds, status, isLeader, leads }: NodeFacts) =>
+  status !== "running" ? 0 : holds.length > 0 || isLeader === true || leads !== null ? 1 : 2;
 
 const fewNodes = 6;
 
