@@ -117,7 +117,8 @@ function leastOf(sheet: BlankSheet, lanes: readonly Lane[]): { reaches: number[]
     const usual = above + own + text + (isCut ? heights.text : hasRole ? 0.4 : 0) * em;
     const label = b && frame.headroom?.get(b);
     if (label === undefined) return usual;
-    const needed = Math.max(own, ringReach * em) + label + marginMin * 2 * em;
+    // Further lines of air let it pass the labels of the neighbouring marks.
+    const needed = Math.max(own, ringReach * em) + label + marginMin * 2 * em + text - heights.text * em;
     // The line of a partition runs halfway between two lanes.
     return Math.max(usual, isCut ? needed * 2 : above + needed);
   });

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import type { Scene } from "../../../../renderer/timeline/story/scene.ts";
 import { noAnnotations } from "../../../../shared/contract/annotations.ts";
+import { Sheet } from "../../../../shared/pictures/story/picture/sheet.ts";
 import { moved } from "../../../../shared/pictures/story/picture/view.ts";
 import { noSubject } from "../../../../shared/trace/search/subject.ts";
 import { flawsOf } from "../../improvised/labels/check.ts";
@@ -58,6 +59,18 @@ test("a label of many lines makes room for itself between two partitions", () =>
   });
   expect(picture.folded).toEqual([]);
   expect(textsIn(picture.layers.flat()).map(({ text }) => text)).toContain("line 10");
+});
+
+test("the room for such a label grows when the lanes move apart", () => {
+  const { sight, size, measure } = sceneWith(short);
+  const lanes = short.nodes.map((node) => ({ name: node, nodes: [node] }));
+  const frame = { ...size, ...sight, measure, lanes, headroom: new Map([[short.nodes[1]!, 200]]) };
+  const focus = { selected: [], marked: new Set<never>(), request: null, hasCones: false };
+  const gapWith = (air: number): number => {
+    const [first, second] = new Sheet(short, { ...frame, air }, focus).rows.rows;
+    return second!.y - first!.y;
+  };
+  expect(gapWith(2) - gapWith(1)).toBeGreaterThan(size.em);
 });
 
 test("idle nodes lose their lanes, but not in a cluster of five or on the first screen", async () => {
