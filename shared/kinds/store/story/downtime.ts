@@ -3,6 +3,7 @@
  * outline's row does not have these, because the catch-up may come long after it.
  */
 import type { RecordedEvent } from "../../../events/event.ts";
+import { detailOf } from "../../../events/typed.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { Down } from "../../../pictures/story/down-faults.ts";
 import { latestRequest, subjectOfEvent } from "../../../trace/clients/latest-request.ts";
@@ -14,19 +15,32 @@ import { actOf } from "../../../trace/outline/acts.ts";
 import type { OutlineRow } from "../../../trace/outline/types.ts";
 import { noSubject, type Subject } from "../../../trace/search/subject.ts";
 import { detectionOf, rejoinOf } from "../trace/recovery/membership.ts";
+import { gossipCauses } from "./gossip.ts";
 import { recoveredKeyOf } from "./recovered-key.ts";
 
-/** Where the peers disagree, so many of those that hold a belief get a mark. */
+/** Where the peers disagree, so many of those that hold a belief get a mark. That includes those who passed it on. */
 const disagreeingMax = 3;
+
+/** The number of marks that say the same as these changes, once each is drawn with the gossip that caused it. */
+function countMarks(eventLog: EventLog, changes: readonly RecordedEvent[]): number {
+  const { status } = detailOf(changes[0], "member");
+  const relayed = gossipCauses(eventLog, changes).filter(
+    (each) => detailOf(each, "member").status === status,
+  );
+  return new Set([...changes, ...relayed]).size;
+}
 
 /** The first peer's event stands for all, if each of the `peers` is among the `agreeing`. */
 function marksOf(
+  eventLog: EventLog,
   events: readonly RecordedEvent[],
   peers: readonly { readonly node: NodeId }[],
   agreeing = events,
 ): RecordedEvent[] {
   const isAgreed = peers.every((peer) => agreeing.some(({ node }) => node === peer.node));
-  return events.toSorted(timeOrder).slice(0, isAgreed ? 1 : disagreeingMax);
+  const marked = events.toSorted(timeOrder).slice(0, isAgreed ? 1 : disagreeingMax);
+  while (marked.length > 1 && countMarks(eventLog, marked) > disagreeingMax) marked.pop();
+  return marked;
 }
 
 /** The events for "suspected", "declared dead" and "alive again". `downtime`: see `Subject`. */
@@ -39,9 +53,10 @@ export function downtimeBeliefs(eventLog: EventLog, downtime: number): RecordedE
   const rejoined = restart?.start ? (rejoinOf(eventLog, restart)?.peers ?? []) : [];
   const doubters = rejoined.filter(({ status }) => status !== "alive");
   return [
-    ...marksOf(suspicions, peers, [...suspicions, ...deaths]),
-    ...marksOf(deaths, peers),
+    ...marksOf(eventLog, suspicions, peers, [...suspicions, ...deaths]),
+    ...marksOf(eventLog, deaths, peers),
     ...marksOf(
+      eventLog,
       doubters.flatMap(({ seen }) => seen ?? []),
       doubters,
     ),
