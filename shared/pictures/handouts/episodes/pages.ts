@@ -69,6 +69,7 @@ const episodeLayouts: readonly EpisodeLayout[] = [
   { stepsMax: 3, sizes: [{ events: 10 }, { events: 2 }] },
   // Text of 6 points, in which the diagram may need a row less.
   { stepsMax: 3, sizes: smallDiagrams },
+  { stepsMax: 0, sizes: smallDiagrams },
 ];
 /** From the fullest summary to the shortest. */
 const summaries = [
@@ -250,13 +251,11 @@ function writeSteps(column: Column, episodes: Episodes, { steps }: Account, step
       column.write("item", asLine(words), event === undefined ? "" : momentLabel(episodes, event.at));
     }
   };
+  const omission = `Not listed: ${counted(steps.length - stepsMax, "step")}. The web page lists all steps.`;
+  if (stepsMax === 0) return column.write("quiet", omission);
   column.write("heading", "Step by step");
   if (steps.length <= stepsMax + 1) return write(steps);
   write(steps.slice(0, stepsMax / 3));
-  column.write(
-    "quiet",
-    `Not listed: ${counted(steps.length - stepsMax, "step")}. The web page lists all steps.`,
-    "",
-  );
+  column.write("quiet", omission, "");
   write(steps.slice(stepsMax / 3 - stepsMax));
 }

@@ -152,6 +152,22 @@ it.each(["35-two-phase-commit", "28-vote-not-durable", ...importedSamples])("%s 
   expect(sheets.slice(1).map(wordsOf).join()).toContain("Note: The end.");
 });
 
+it("leaves out the list of steps before a page outgrows A4", () => {
+  const { inquiry } = taught;
+  const [note] = conflictOf(taught).notes;
+  const pageWith = (length: number) => {
+    const episodes = episodesIn(
+      inquiry,
+      Array.from({ length }, (_, index) => ({ ...note!, id: `${index}` })),
+    );
+    return sheetsOf(episodes, [conflictOf(episodes).id])[0]!;
+  };
+  let count = 8;
+  while ([...layoutFlaws(pageWith(count + 1))].length === 0) count += 1;
+  expect(wordsOf(pageWith(count))).toMatch(/Not listed: \d+ steps/);
+  expect(wordsOf(pageWith(count))).not.toContain("Step by step");
+});
+
 it.each(sweepOver([97, 137, 755], 0))("session %i, which has many lanes, stays on A4", async (seed) => {
   expect(check(await improvise(seed))).toEqual([]);
 });
