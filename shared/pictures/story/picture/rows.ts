@@ -41,6 +41,7 @@ export interface BlankSheet {
     readonly height: number;
     readonly measure: Measure;
     readonly air?: number;
+    readonly headroom?: ReadonlyMap<NodeId, number>;
   };
   readonly focus: { readonly request: RequestId | null };
   readonly em: number;
