@@ -70,7 +70,7 @@ const falsified: Record<string, Scene> = {
   ]),
   "no sign": scrolled,
   "lane left out": withPicture({ rows: scene.picture.rows.slice(1) }),
-  "label folded": withPicture({ folded: [{ text: "healed", anchor: [0, 0] }] }),
+  "label folded": withPicture({ folded: [{ text: "healed", anchor: [0, 0], height: 16 }] }),
 };
 
 test("the true picture passes", () => expect(flawsOf(scene, subject)).toEqual([]));
