@@ -9,7 +9,7 @@ import { breaksBetween } from "./breaks.ts";
 import { readCommand } from "./read/commands.ts";
 import { readSchema, type Schema } from "./read/schemas.ts";
 import { readTypes } from "./read/types.ts";
-import { releasedSurfaces, type Surface, SurfaceBuilder } from "./surface.ts";
+import { releasedSurface, type Surface, SurfaceBuilder } from "./surface.ts";
 
 function built(read: (builder: SurfaceBuilder) => void): Surface {
   const builder = new SurfaceBuilder();
@@ -18,7 +18,7 @@ function built(read: (builder: SurfaceBuilder) => void): Surface {
 }
 
 describe("of a real release", () => {
-  const release = releasedSurfaces().get("0.4.0")!;
+  const release = releasedSurface("0.4.0");
 
   it("finds nothing in the same surface", () => expect(breaksBetween(release, release)).toEqual([]));
 

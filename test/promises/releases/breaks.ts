@@ -38,12 +38,17 @@ class Judge {
   readonly #earlier: Surface;
   readonly #later: Surface;
   readonly #mayGrow: readonly string[];
+  /** The values of each named list that may grow. */
+  readonly #openLists: readonly string[];
   readonly #judged = new Map<string, readonly string[]>();
 
   constructor(earlier: Surface, later: Surface, mayGrow: readonly string[]) {
     this.#earlier = earlier;
     this.#later = later;
     this.#mayGrow = mayGrow;
+    this.#openLists = Object.entries(later.types)
+      .filter(([name]) => mayGrow.includes(name.split(" ")[0]!))
+      .map(([, list]) => textsOf(list));
   }
 
   ofShapes(was: string, is: string, way: Way): readonly string[] {
@@ -103,10 +108,7 @@ class Judge {
 
   /** A named list is known by its values, because a field has them spelled out. */
   #isOpen(place: string, type: string): boolean {
-    const named = Object.entries(this.#later.types).filter(([name]) =>
-      this.#mayGrow.includes(name.split(" ")[0]!),
-    );
-    return this.#mayGrow.includes(place) || named.some(([, list]) => textsOf(list) === textsOf(type));
+    return this.#mayGrow.includes(place) || this.#openLists.includes(textsOf(type));
   }
 }
 

@@ -8,9 +8,9 @@ import { textOfFile } from "../../docs/guides/guide.ts";
 import { git, hasNoHistory, rewrittenFiles } from "../../project/history.ts";
 import { breaksBetween } from "./breaks.ts";
 import { exceptions } from "./exceptions.ts";
-import { releasedSurfaces, type Surface, surfacesFolder } from "./surface.ts";
+import { releasedSurface, releaseNames, type Surface, surfacesFolder } from "./surface.ts";
 
-const released = releasedSurfaces();
+const released = new Map(releaseNames().map((name) => [name, releasedSurface(name)]));
 const upgrading = textOfFile("docs/upgrading.md");
 const [, growing = ""] = /^### Lists that may grow\n([^#]+)/m.exec(textOfFile("docs/stability.md"))!;
 const mayGrow = Array.from(growing.slice(growing.indexOf("\n- ")).matchAll(/`(.+?)`/g), ([, name]) => name!);

@@ -77,9 +77,11 @@ export const surfacesFolder = join(import.meta.dirname, "surfaces");
 
 export const textOf = (surface: Surface): string => stringify(surface, { lineWidth: 0 });
 
-/** By the name of the release, the oldest first. */
-export function releasedSurfaces(): Map<string, Surface> {
-  const read = (file: string) => parse(readFileSync(join(surfacesFolder, file), "utf8")) as Surface;
-  const files = readdirSync(surfacesFolder).toSorted(new Intl.Collator("en", { numeric: true }).compare);
-  return new Map(files.map((file) => [file.replace(/\.yaml$/, ""), read(file)]));
-}
+/** The oldest first. */
+export const releaseNames = (): string[] =>
+  readdirSync(surfacesFolder)
+    .toSorted(new Intl.Collator("en", { numeric: true }).compare)
+    .map((file) => file.replace(/\.yaml$/, ""));
+
+export const releasedSurface = (name: string): Surface =>
+  parse(readFileSync(join(surfacesFolder, `${name}.yaml`), "utf8")) as Surface;

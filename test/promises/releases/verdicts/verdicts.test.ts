@@ -7,7 +7,7 @@ import { beforeAll, expect, it } from "vitest";
 import { parse } from "yaml";
 import { textOfFile } from "../../../docs/guides/guide.ts";
 import { hasNoHistory, rewrittenFiles } from "../../../project/history.ts";
-import { releasedSurfaces } from "../surface.ts";
+import { releaseNames } from "../surface.ts";
 import { type Outcome, recordedFolder, type RecordedVerdicts } from "./inputs.ts";
 
 /** Verdicts that a release has changed on purpose. Only earlier releases are excused. */
@@ -25,7 +25,7 @@ const corrections = [
 ];
 
 const names = readdirSync(recordedFolder).map((file) => basename(file, ".yaml"));
-const order = [...releasedSurfaces().keys()];
+const order = releaseNames();
 
 /** A refused input may be accepted later, and an open verdict may be decided. */
 function promisedOutcomes(name: string, { outcomes }: RecordedVerdicts): Record<string, Outcome> {
