@@ -43,11 +43,15 @@ export function clusterFlagsIn(folder: string): string[] {
   return ["--nodes=3", "--pace=real", `--merge=longest=${file}`];
 }
 
-/** `more`: tests that only one of them can pass. */
+/**
+ * `more`: tests that only one of them can pass. The extent "place" has only what depends on where the application's
+ * files are and how it is started: its page, its child programs and its arguments.
+ */
 export function desktopSuite<Kind extends Application>(
   name: string,
   start: () => Promise<Kind>,
   more: (application: () => Kind) => void = () => {},
+  extent: "whole" | "place" = "whole",
 ): void {
   describe(name, () => {
     let application: Kind;
@@ -117,49 +121,8 @@ export function desktopSuite<Kind extends Application>(
       });
     });
 
-    it("kills a node by key and takes that back by the menu", async () => {
-      await page.keyboard.press("ControlOrMeta+Shift+P");
-      await page.getByPlaceholder("Type a command").fill("Select node-3");
-      await page.getByRole("option", { name: /Select node-3/, selected: true }).waitFor();
-      await page.keyboard.press("Enter");
-      await page.getByRole("article", { name: "Selected node node-3" }).waitFor();
-      await page.keyboard.press("k");
-      await statusInCluster(page, "killed").waitFor();
-      await expect.poll(() => undoOffered(page)).toContain("Undo (this will restart node-3)");
-      await application.chooseInMenu("undo");
-      await statusInCluster(page, "killed").waitFor({ state: "detached" });
-    });
-
     it("runs no load until somebody starts it", async () => {
       expect((await call("lab.state", {})).load).toMatchObject({ running: false, ok: 0 });
-    });
-
-    it("plays a scenario of its own on simulated and on real nodes", async () => {
-      for (const world of ["simulated", "real"] as const) {
-        await call("scenario.start", { scenario: "01-happens-before", world });
-        const run = await eventually(async () => {
-          const { studio } = await call("lab.state", {});
-          expect(studio.run).toMatchObject({ world, status: expect.not.stringMatching("running") });
-          return studio.run;
-        });
-        expect(run).toMatchObject({ status: "over", error: null });
-      }
-    });
-
-    it("saves a session as a file, and takes it in again by the menu and by a double click", async () => {
-      const file = join(application.folder, "Split brain.lightcone");
-      await application.choosePath(file);
-      await application.chooseInMenu("session.export");
-      await eventually(() => expect(existsSync(file)).toBe(true));
-      const before = await recordings();
-      const chooser = page.waitForEvent("filechooser");
-      await application.chooseInMenu("session.import");
-      await (await chooser).setFiles(file);
-      await page.getByRole("button", { name: "Back to live" }).click();
-      await eventually(async () => expect(await recordings()).toBe(before + 1));
-      await application.openFile(file);
-      await page.getByRole("button", { name: "Back to live" }).click();
-      expect(await recordings(), "the file is recognised").toBe(before + 1);
     });
 
     it("lets a program connect, which queries, exports, hunts and measures", async () => {
@@ -184,43 +147,88 @@ export function desktopSuite<Kind extends Application>(
       expect(studio.speed).toMatchObject({ status: "done", words: "" });
     });
 
-    it("continues a demonstration and plays an experiment, and has both after a reload", async () => {
-      await call("cluster.new", { nodes: 3, load: 0, replication: { antiEntropyInterval: 0 } });
-      await call("hand.set", { on: true });
-      onTestFinished(async () => {
-        await call("hand.set", { on: false });
-        await call("pace.set", { pace: "real" });
-        await page.locator('[data-part="cluster"] [data-node="node-3"]').waitFor();
+    if (extent === "whole") {
+      it("kills a node by key and takes that back by the menu", async () => {
+        await page.keyboard.press("ControlOrMeta+Shift+P");
+        await page.getByPlaceholder("Type a command").fill("Select node-3");
+        await page.getByRole("option", { name: /Select node-3/, selected: true }).waitFor();
+        await page.keyboard.press("Enter");
+        await page.getByRole("article", { name: "Selected node node-3" }).waitFor();
+        await page.keyboard.press("k");
+        await statusInCluster(page, "killed").waitFor();
+        await expect.poll(() => undoOffered(page)).toContain("Undo (this will restart node-3)");
+        await application.chooseInMenu("undo");
+        await statusInCluster(page, "killed").waitFor({ state: "detached" });
       });
-      await call("data.put", { node: "node-1", key: "cart", value: "milk", w: 1 });
-      const { earlier, waiting } = await call("hand.continue", {});
-      expect(waiting.map(({ to }) => to).toSorted()).toEqual(["node-2", "node-3"]);
 
-      const text =
-        "name: put\ncluster: { nodes: [A, B] }\nsteps: [{ do: { put: { node: A, key: k, value: v } } }]";
-      const { scenario } = await call("scenario.open", { name: "put.yaml", content: btoa(text) });
-      const experiment = async () => (await call("lab.state", {})).studio.experiment;
-      await call("experiment.start", { from: { scenario: scenario! }, settings: ["w=1"] });
-      await eventually(async () => expect(await experiment()).toMatchObject({ status: "over", error: null }));
-      await call("experiment.run", { column: 1 });
+      it("plays a scenario of its own on simulated and on real nodes", async () => {
+        for (const world of ["simulated", "real"] as const) {
+          await call("scenario.start", { scenario: "01-happens-before", world });
+          const run = await eventually(async () => {
+            const { studio } = await call("lab.state", {});
+            expect(studio.run).toMatchObject({ world, status: expect.not.stringMatching("running") });
+            return studio.run;
+          });
+          expect(run).toMatchObject({ status: "over", error: null });
+        }
+      });
 
-      await Promise.all([page.waitForEvent("load"), application.chooseInMenu("page.reload")]);
-      await page.getByText("After step 1 of 1.").waitFor();
-      await page
-        .locator('[data-part="waiting"]')
-        .getByRole("button", { name: /^Deliver\b/ })
-        .first()
-        .waitFor();
-      await eventually(async () =>
-        expect((await experiment())?.real).toMatchObject({ status: "over", error: null }),
-      );
-      const { columns } = await call("experiment.result", {});
-      expect(columns.map(({ real }) => real?.whole.requests)).toEqual([undefined, 1]);
-      const { session, byHand } = await call("lab.state", {});
-      expect(session.id).not.toBe(earlier);
-      expect(byHand?.waiting).toEqual(waiting);
-      expect(application.complaints).toEqual([]);
-    });
+      it("saves a session as a file, and takes it in again by the menu and by a double click", async () => {
+        const file = join(application.folder, "Split brain.lightcone");
+        await application.choosePath(file);
+        await application.chooseInMenu("session.export");
+        await eventually(() => expect(existsSync(file)).toBe(true));
+        const before = await recordings();
+        const chooser = page.waitForEvent("filechooser");
+        await application.chooseInMenu("session.import");
+        await (await chooser).setFiles(file);
+        await page.getByRole("button", { name: "Back to live" }).click();
+        await eventually(async () => expect(await recordings()).toBe(before + 1));
+        await application.openFile(file);
+        await page.getByRole("button", { name: "Back to live" }).click();
+        expect(await recordings(), "the file is recognised").toBe(before + 1);
+      });
+
+      it("continues a demonstration and plays an experiment, and has both after a reload", async () => {
+        await call("cluster.new", { nodes: 3, load: 0, replication: { antiEntropyInterval: 0 } });
+        await call("hand.set", { on: true });
+        onTestFinished(async () => {
+          await call("hand.set", { on: false });
+          await call("pace.set", { pace: "real" });
+          await page.locator('[data-part="cluster"] [data-node="node-3"]').waitFor();
+        });
+        await call("data.put", { node: "node-1", key: "cart", value: "milk", w: 1 });
+        const { earlier, waiting } = await call("hand.continue", {});
+        expect(waiting.map(({ to }) => to).toSorted()).toEqual(["node-2", "node-3"]);
+
+        const text =
+          "name: put\ncluster: { nodes: [A, B] }\nsteps: [{ do: { put: { node: A, key: k, value: v } } }]";
+        const { scenario } = await call("scenario.open", { name: "put.yaml", content: btoa(text) });
+        const experiment = async () => (await call("lab.state", {})).studio.experiment;
+        await call("experiment.start", { from: { scenario: scenario! }, settings: ["w=1"] });
+        await eventually(async () =>
+          expect(await experiment()).toMatchObject({ status: "over", error: null }),
+        );
+        await call("experiment.run", { column: 1 });
+
+        await Promise.all([page.waitForEvent("load"), application.chooseInMenu("page.reload")]);
+        await page.getByText("After step 1 of 1.").waitFor();
+        await page
+          .locator('[data-part="waiting"]')
+          .getByRole("button", { name: /^Deliver\b/ })
+          .first()
+          .waitFor();
+        await eventually(async () =>
+          expect((await experiment())?.real).toMatchObject({ status: "over", error: null }),
+        );
+        const { columns } = await call("experiment.result", {});
+        expect(columns.map(({ real }) => real?.whole.requests)).toEqual([undefined, 1]);
+        const { session, byHand } = await call("lab.state", {});
+        expect(session.id).not.toBe(earlier);
+        expect(byHand?.waiting).toEqual(waiting);
+        expect(application.complaints).toEqual([]);
+      });
+    }
 
     more(() => application);
 

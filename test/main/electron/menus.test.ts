@@ -41,12 +41,15 @@ const setup = sharedSetup(
     const huntWorkerEntry = join(root, "dist", "main", "hunt-worker.js");
     [browser, lab] = await Promise.all([
       launchBrowser(),
-      RunningLab.start({ studio: studio({ scenarios, workerEntry, huntWorkerEntry, version: "0.0.0" }) }),
+      RunningLab.start({
+        nodes: 2,
+        studio: studio({ scenarios, workerEntry, huntWorkerEntry, version: "0.0.0" }),
+      }),
     ]);
     desktop = await openDesktop(browser, lab.lab, { rendererDir: join(root, "dist", "renderer") });
     ({ page } = desktop);
     page.on("pageerror", ({ message }) => errors.push(message));
-    await liveSign(page, 3).waitFor();
+    await liveSign(page, 2).waitFor();
   },
   async () => {
     await desktop.close();

@@ -16,8 +16,8 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Page } from "playwright-core";
-import { expect, it, onTestFinished, vi } from "vitest";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { connect } from "../../../main/client/main.ts";
 import { eventually } from "../../eventually.ts";
 import { launchBrowser } from "../../browser.ts";
@@ -50,6 +50,10 @@ async function packed(scratch: string): Promise<Place> {
   return { app: join(scratch, "resources", "app.asar"), resourcesPath, argv: ["/opt/Lightcone/lightcone"] };
 }
 
+let browser: Browser;
+beforeAll(async () => void (browser = await launchBrowser()));
+afterAll(() => browser.close());
+
 let starts = 0;
 
 /** Runs the entry of the application, as each start of Electron does. */
@@ -68,11 +72,11 @@ interface DoubledApplication extends Application {
   readonly place: Place;
 }
 
+/** Without `flags`, it has the cluster that the suite expects. */
 async function start(
   placeIn: (scratch: string) => Place | Promise<Place>,
-  flags: readonly string[] = [],
+  flags?: readonly string[],
 ): Promise<DoubledApplication> {
-  const browser = await launchBrowser();
   const scratch = mkdtempSync(join(tmpdir(), "lightcone-whole-"));
   const place = await placeIn(scratch);
   const [dataDir, folder] = ["data", "person"].map((name) => join(scratch, name)) as [string, string];
@@ -97,7 +101,7 @@ async function start(
     return electron.currentWindow().webContents.page;
   }
   return {
-    page: await launch([...clusterFlagsIn(folder), ...flags]),
+    page: await launch(flags ?? clusterFlagsIn(folder)),
     place,
     folder,
     dataDir,
@@ -111,16 +115,17 @@ async function start(
       await quit();
       await endElectron?.();
       beNodeAgain();
-      await browser.close();
       rmSync(scratch, { recursive: true, force: true, maxRetries: 5 });
     },
   };
 }
 
+const oneNode = ["--nodes=1", "--pace=real"];
+
 it.skipIf(process.platform === "win32")("tells the terminal when it has drawn the lab", async () => {
   const send = vi.spyOn(process as { send(message: unknown): boolean }, "send").mockReturnValue(true);
   onTestFinished(() => send.mockRestore());
-  const application = await start(checkout, ["--from-terminal"]);
+  const application = await start(checkout, [...oneNode, "--from-terminal"]);
   onTestFinished(() => application.clean());
   await eventually(() => expect(send).toHaveBeenCalledWith("drawn", expect.anything()));
   expect(await application.page.locator("[data-part]").count()).toBeGreaterThan(0);
@@ -141,7 +146,7 @@ it.runIf(process.platform === "linux")(
       for (const [name, value] of Object.entries({ HOME: home, SHELL: "/bin/sh", PATH: "/nowhere" }))
         vi.stubEnv(name, value);
       return checkout();
-    });
+    }, oneNode);
     onTestFinished(() => application.clean());
     const lab = await eventually(() => connect({ dataDir: application.dataDir }));
     onTestFinished(() => lab.close());
@@ -154,7 +159,8 @@ it.runIf(process.platform === "linux")(
   },
 );
 
-desktopSuite("the built desktop host, from a checkout", () => start(checkout));
+// The package has the same built files, and gets the whole suite.
+desktopSuite("the built desktop host, from a checkout", () => start(checkout), undefined, "place");
 desktopSuite(
   "the built desktop host, from a package",
   () => start(packed),
