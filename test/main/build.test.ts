@@ -12,6 +12,7 @@ import {
   readdirSync,
   readFileSync,
   realpathSync,
+  renameSync,
   rmSync,
   statSync,
   symlinkSync,
@@ -73,21 +74,24 @@ const waiting = "Another process is building Lightcone: waiting for it …\n";
 /** While this folder exists, each run of Vite leaves a file in it, and waits before it writes. */
 const gate = join(dir, "gate");
 
+const finishedBuild = `
+const built = ${JSON.stringify(join(root, "dist"))};
+const { parts } = ${readFileSync(join(root, "dist", "build.json"), "utf8")};`;
+const copying = `
+cpSync(built + "/" + mode, dir, { recursive: true });
+writeFileSync(dir + "/inputs.json", JSON.stringify(parts[mode].inputs));`;
+
 /** Settings of Vite that copy the finished build. test/packaging/npm-package.test.ts builds from the sources. */
 const copyingConfig = `
 import { cpSync, existsSync, writeFileSync } from "node:fs";
 const gate = ${JSON.stringify(gate)};
-const built = ${JSON.stringify(join(root, "dist"))};
-const { parts } = ${readFileSync(join(root, "dist", "build.json"), "utf8")};
+${finishedBuild}
 export default ({ mode }) => ({
   build: { ssr: "main/closed-terminal.mjs" },
   plugins: [{ name: "gate", async buildStart() {
     if (existsSync(gate)) writeFileSync(gate + "/" + process.pid, "");
     while (existsSync(gate)) await new Promise((resolve) => setTimeout(resolve, 20));
-  } }, { name: "copy", writeBundle({ dir }) {
-    cpSync(built + "/" + mode, dir, { recursive: true });
-    writeFileSync(dir + "/inputs.json", JSON.stringify(parts[mode].inputs));
-  } }],
+  } }, { name: "copy", writeBundle({ dir }) { ${copying} } }],
 });`;
 
 function starting() {
@@ -156,6 +160,28 @@ describe("a checkout", () => {
     expect(readFileSync(join(dist, "main", "notes.txt"), "utf8")).toBe("mine");
     expect(started().stderr).toBe("");
   });
+});
+
+/** A command in Vite's place that copies the finished build, and so saves the start of Vite. */
+const copyingCommand = `
+import { cpSync, writeFileSync } from "node:fs";
+${finishedBuild}
+const [mode, dir] = ["--mode", "--outDir"].map((flag) => process.argv[process.argv.indexOf(flag) + 1]);
+${copying}`;
+
+describe("a checkout with one changed file", () => {
+  const modules = join(checkout, "node_modules");
+  beforeAll(() => {
+    renameSync(modules, `${modules}.real`);
+    mkdirSync(join(modules, "vite"), { recursive: true });
+    writeFileSync(join(modules, "vite", "package.json"), JSON.stringify({ bin: "copy.mjs" }));
+    writeFileSync(join(modules, "vite", "copy.mjs"), copyingCommand);
+    started();
+    return () => {
+      rmSync(modules, { recursive: true });
+      renameSync(`${modules}.real`, modules);
+    };
+  });
 
   it.each([
     ["renderer/shell/shell.tsx", ["renderer"]],
@@ -168,8 +194,6 @@ describe("a checkout", () => {
     ["main/licences/texts/MIT.txt", ["client", "main", "manual", "preload", "renderer"]],
     ["shared/not-imported.ts", []],
   ])("builds only the parts that read %s", (source, expected) => {
-    writeFileSync(join(checkout, "vite.config.ts"), copyingConfig);
-    started();
     const outputs = [
       "client/index.js",
       "main/cli.js",
