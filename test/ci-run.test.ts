@@ -40,6 +40,15 @@ function projectWith(scripts: Record<string, string>, files: Record<string, stri
   return { folder, run };
 }
 
+/** Runs the same scripts as npm, and starts much faster. For tests of the order of the stages. */
+const quickNpm = `#!/bin/sh
+case $1 in
+  ci) exec node --run prepare ;;
+  test) exec node --run test ;;
+  run) shift 2 && exec node --run "$@" ;;
+esac
+exit 1`;
+
 const from = (file: string) => JSON.stringify(join(root, "test/budget", file));
 const commandsIn = (text: string): string[] => text.match(/(?<=^ {2}repeat: ).*/gm) ?? [];
 
@@ -65,14 +74,17 @@ describe.skipIf(process.platform === "win32")(".ci/run", () => {
   });
 
   it("runs no mutants in the gate, the sweeps beside other stages, and nothing beside the systems", () => {
-    const { run } = projectWith({
-      "test:broken": "exit 1",
-      "test:real": "touch real",
-      "test:sweeps":
-        "until [ -e real ]; do sleep 0.1; done; sleep 1; [ $(ps -o nice= -p $$) -ge 1 ] && touch sweeps",
-      "test:systems": "test -e sweeps",
-    });
-    expect(run(".ci/run")).toMatchObject({ status: 0 });
+    const { run } = projectWith(
+      {
+        "test:broken": "exit 1",
+        "test:real": "touch real",
+        "test:sweeps":
+          "until [ -e real ]; do sleep 0.1; done; sleep 1; [ $(ps -o nice= -p $$) -ge 1 ] && touch sweeps",
+        "test:systems": "test -e sweeps",
+      },
+      { npm: quickNpm },
+    );
+    expect(run("PATH=$PWD:$PATH .ci/run")).toMatchObject({ status: 0 });
   });
 
   it("fails a stage whose tests do over a tenth more work than its budget, also in their children", () => {
