@@ -2,11 +2,20 @@
 import { skipped } from "../../../skipped.ts";
 import { type ChildProcessByStdio, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { createServer } from "node:net";
+import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import type { Readable } from "node:stream";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { eventually, isRunning } from "../../lab/running-lab.ts";
 import { sessionFileIn } from "../../sessions/session-file-in.ts";
 import { temporaryDir } from "../../lab/temporary.ts";
@@ -16,7 +25,7 @@ import { inProcess } from "../../../command/in-process.ts";
 const main = join(import.meta.dirname, "..", "..", "..", "..", "main");
 const start = join(main, "start.mjs");
 
-class LabCommand {
+class LabProcess {
   readonly dataDir: string;
   readonly child: ChildProcessByStdio<null, Readable, Readable>;
   stdout = "";
@@ -25,7 +34,7 @@ class LabCommand {
 
   /** With an environment it opens the browser that is found there. */
   constructor(
-    dataDir = temporaryDir(),
+    dataDir: string,
     flags: string[] = [],
     program: string[] = [process.execPath, cliEntry],
     env?: NodeJS.ProcessEnv,
@@ -51,10 +60,11 @@ class LabCommand {
     this.child.stdout.setEncoding("utf8").on("data", (text: string) => (this.stdout += text));
     this.child.stderr.setEncoding("utf8").on("data", (text: string) => (this.stderr += text));
     this.ended = once(this.child, "close");
-    onTestFinished(async () => {
-      if (this.child.exitCode === null && this.child.signalCode === null) this.child.kill("SIGKILL");
-      await this.ended;
-    });
+  }
+
+  async kill(): Promise<void> {
+    if (this.child.exitCode === null && this.child.signalCode === null) this.child.kill("SIGKILL");
+    await this.ended;
   }
 
   /** Resolves with the pids of the nodes and of the process that holds them. */
@@ -71,6 +81,14 @@ class LabCommand {
   }
 }
 
+/** It ends with its test. */
+class LabCommand extends LabProcess {
+  constructor(...args: ConstructorParameters<typeof LabProcess>) {
+    super(...args);
+    onTestFinished(() => this.kill());
+  }
+}
+
 /** Beside the recording and the data of the cluster, which are kept. */
 const leftovers = (dataDir: string) => [
   ...readdirSync(dataDir).filter((name) => !["lab.lock", "nodes", "sessions"].includes(name)),
@@ -82,7 +100,7 @@ describe.skipIf(skipped(process.platform === "win32", "Windows has no such signa
   "the ends of lightcone lab",
   () => {
     it.each(["SIGINT", "SIGTERM", "SIGHUP"] as const)("%s ends everything in order", async (signal) => {
-      const lab = new LabCommand();
+      const lab = new LabCommand(temporaryDir());
       const { nodes } = await lab.running();
       lab.child.kill(signal);
       expect(await lab.ended).toEqual([0, null]);
@@ -91,7 +109,7 @@ describe.skipIf(skipped(process.platform === "win32", "Windows has no such signa
     });
 
     it("one press that arrives as three signals is one press", async () => {
-      const lab = new LabCommand();
+      const lab = new LabCommand(temporaryDir());
       await lab.running();
       // Three of a kind at once would be merged by the system, and some time apart depend on who runs when.
       for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) lab.child.kill(signal);
@@ -178,15 +196,6 @@ describe.skipIf(skipped(process.platform === "win32", "the paths are those of PO
       },
     );
 
-    it("another lab's", async () => {
-      const first = new LabCommand(temporaryDir(), ["--nodes", "1"]);
-      await first.running();
-      const { code, stderr } = await refusal(new LabCommand(first.dataDir));
-      expect(code).toBe(1);
-      expect(stderr).toMatch(/^A lab is running on .*, so --nodes has no effect: .* http:\S+$/m);
-      expect(first.call("lab.state").status).toBe(0);
-    });
-
     it("a disk that takes no node: it says so and shows what there is", async () => {
       const limited = [
         "/bin/sh",
@@ -223,23 +232,6 @@ describe.skipIf(skipped(process.platform === "win32", "the paths are those of PO
   },
 );
 
-it("lightcone lab --zones with only a number says that it is a name", async () => {
-  const lab = new LabCommand(temporaryDir(), ["--zones", "3", "--nodes", "1"]);
-  await lab.running();
-  expect(lab.stderr).toContain('--zones takes names, so all nodes are in one zone named "3".');
-});
-
-describe("lightcone lab where a lab runs already", () => {
-  it("gives its address, for whoever has closed the page", async () => {
-    const first = new LabCommand(temporaryDir(), ["--nodes", "1"]);
-    await first.running();
-    const args = [cliEntry, "lab", "--no-open", "--data-dir", first.dataDir];
-    const { status, stdout } = spawnSync(process.execPath, args, { encoding: "utf8" });
-    expect(status).toBe(0);
-    expect(stdout.trimEnd().split("\n").at(-1)).toBe(first.stdout.trimEnd().split("\n").at(-1));
-  });
-});
-
 const sessionsIn = (lab: LabCommand) => readdirSync(join(lab.dataDir, "sessions"));
 
 describe("lightcone lab with files", () => {
@@ -266,18 +258,55 @@ describe("lightcone lab with files", () => {
   });
 });
 
-const loadOf = (lab: LabCommand): unknown =>
+const loadOf = (lab: LabProcess): unknown =>
   (JSON.parse(lab.call("lab.state").stdout) as { load: unknown }).load;
 
-function hasAutoCleanup(lab: LabCommand): boolean {
+function hasAutoCleanup(lab: LabProcess): boolean {
   const { cluster } = JSON.parse(lab.call("lab.state").stdout) as { cluster: { name: string } };
   const record = readFileSync(join(lab.dataDir, "nodes", cluster.name, "cluster.json"), "utf8");
   return record.includes('"autoCleanup": true');
 }
 
+describe("a running lightcone lab", () => {
+  let first: LabProcess;
+  beforeAll(async () => {
+    first = new LabProcess(mkdtempSync(join(tmpdir(), "lightcone-lab-")), ["--zones", "3", "--nodes", "1"]);
+    await first.running();
+  });
+  afterAll(async () => {
+    await first.kill();
+    rmSync(first.dataDir, { recursive: true, force: true, maxRetries: 5 });
+  });
+
+  it("says that --zones with only a number is a name", () => {
+    expect(first.stderr).toContain('--zones takes names, so all nodes are in one zone named "3".');
+  });
+
+  it("has a load and no cleanup, with --no-open and without --load", () => {
+    expect(loadOf(first)).toMatchObject({ running: true, opsPerSecond: 4 });
+    expect(hasAutoCleanup(first)).toBe(false);
+  });
+
+  it("gives its address to a second start, for whoever has closed the page", () => {
+    const args = [cliEntry, "lab", "--no-open", "--data-dir", first.dataDir];
+    const { status, stdout } = spawnSync(process.execPath, args, { encoding: "utf8" });
+    expect(status).toBe(0);
+    expect(stdout.trimEnd().split("\n").at(-1)).toBe(first.stdout.trimEnd().split("\n").at(-1));
+  });
+
+  it.skipIf(skipped(process.platform === "win32", "the paths are those of POSIX"))(
+    "goes on when a second start with flags for a cluster is refused",
+    async () => {
+      const { code, stderr } = await refusal(new LabCommand(first.dataDir));
+      expect(code).toBe(1);
+      expect(stderr).toMatch(/^A lab is running on .*, so --nodes has no effect: .* http:\S+$/m);
+      expect(first.call("lab.state").status).toBe(0);
+    },
+  );
+});
+
 describe("the load and the cleanup of lightcone lab", () => {
   it.each([
-    [[], { running: true, opsPerSecond: 4 }],
     [["--load", "0"], { running: false }],
     [["--load", "2.5"], { running: true, opsPerSecond: 2.5 }],
   ])("with --no-open and %j are %j and off", async (flags, load) => {
