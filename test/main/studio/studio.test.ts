@@ -42,7 +42,11 @@ expect: [{ operations: { count: 2 } }]
 `,
   endless:
     "name: endless\ncluster: { nodes: [A, B], preset: lab }\nsteps: [{ do: { note: on } }]\nend: 20h\n",
-  always: `${sometimes.replace("0.01", "0")}  - operations: { f: put, count: 0 }\n`,
+  always: `name: always
+cluster: { nodes: [A] }
+steps: [{ do: { put: { node: A, key: k, value: v } } }]
+expect: [{ operations: { f: put, count: 0 } }]
+`,
 };
 
 beforeAll(async () => {

@@ -97,7 +97,7 @@ itRunsItsBlocks();
 it.each(["store", "register"])(
   "real nodes of a %s record their clients, and the lab a wrong clock",
   async (kind) => {
-    const lab = await RunningLab.start({ kind });
+    const lab = await RunningLab.start({ kind, nodes: 1 });
     onTestFinished(() => lab.close());
     const asked = { node: "node-1", key: "k", client: "Zoë 李" };
     const clock = { node: "node-1", offset: 5_000, drift: 10 };

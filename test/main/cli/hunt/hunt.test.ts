@@ -176,7 +176,7 @@ describe("lightcone hunt", () => {
       const { status, stderr } = spawnSync("bash", ["-c", command, process.execPath, ...args], options);
       expect(status).toBe(2);
       expect(stderr).toMatch(/full\/ledger\.jsonl cannot be written \(EFBIG.*\): make room for it/);
-      const more = lightcone(...args.slice(1), "--resume", "--json");
+      const more = lightcone(...args.slice(1), "--jobs", "1", "--resume", "--json");
       const { failures } = JSON.parse(more.stdout) as { failures: { seed: number }[] };
       expect(failures.map(({ seed }) => seed)).toEqual(wanted);
     },
