@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { FinishedBatch } from "../../../main/hunt/ledger-file.ts";
 import type { FoundFailure } from "../../../main/scenario/failure/schema.ts";
-import { nativeHasher } from "../../../main/scenario/native-hasher.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
 
@@ -36,7 +35,7 @@ export const verdictOf = (text: string, seed: number) =>
     seed,
     version: "test",
     buggify: true,
-    hasher: nativeHasher(),
+    hasher: null,
   }).verdict;
 
 /** The seeds of the range that are violated, in order. */
