@@ -18,7 +18,7 @@ require("node:module").registerHooks({
     return next(url, context);
   },
 });
-process.on("exit", () =>
+process.addListener("exit", () =>
   require("node:fs").appendFileSync("loaded.txt", [...loaded, ...process.moduleLoadList, ""].join("\\n")),
 );`;
 

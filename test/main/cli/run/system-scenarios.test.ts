@@ -44,12 +44,12 @@ it.concurrent("a start that fails has no faults", async ({ expect }) => {
 it.skipIf(process.platform !== "linux").concurrent(
   "a bypass that is found after the last step has not ended the run early",
   async ({ expect }) => {
-    const dial = "globalThis.past = require('net').connect(PORT, '127.0.0.1').on('error', () => {})";
+    const dial = "global.past = require('net').connect(PORT, '127.0.0.1').on('error', () => {})";
     const step = `{ call: { node: B, request: { kind: do, value: "${dial}; await require('events').once(past, 'connect')" } } }`;
     const { cli, read } = folderWith(
       `steps: [{ do: ${step} }]\nexpect: [{ event: { name: start } }]`,
       "[A, B]",
-      "globalThis.PORT = {first.main.listen.port}",
+      "global.PORT = {first.main.listen.port}",
     );
     const { code, stdout } = await cli("run a.yaml --allow-code --junit report.xml");
     expect(stdout).toMatch(/^verdict: unknown\n {2}B talks to A past the lab/m);

@@ -38,8 +38,8 @@ describe.skipIf(process.platform === "win32")("a cluster of two servers", () => 
               only: ["A"],
             },
             server: {
-              ...puppet(`globalThis.role = "follower"; console.log("plain"); console.error("12:00 became follower now");
-              process.on("SIGINT", () => { require("fs").writeFileSync("flushed", ""); process.exit(3); });`),
+              ...puppet(`global.role = "follower"; console.log("plain"); console.error("12:00 became follower now");
+              process.addListener("SIGINT", () => { require("fs").writeFileSync("flushed", ""); process.exit(3); });`),
               listens: ["main"],
               stop: "SIGINT",
             },
@@ -137,7 +137,7 @@ describe.skipIf(process.platform === "win32")("a cluster of two servers", () => 
 
   it("records each change of a role, and a paused node keeps its own", async () => {
     await eventually(() => expect(cluster.view("A").role).toBe("follower"));
-    await cluster.do("A", 'globalThis.role = "leader"');
+    await cluster.do("A", 'global.role = "leader"');
     await eventually(() => expect(cluster.view("A").role).toBe("leader"));
     await cluster.lab.faults.pause("A");
     const samples = await cluster.do<number>("B", "return samples");

@@ -33,7 +33,7 @@ describe.skipIf(process.platform !== "linux").concurrent("a port that is taken a
     expect(listen).not.toBe(cluster.taken);
     expect(`127.0.0.1:${cluster.read("A", "port")}`).toBe(listen);
     await cluster.backend.call("A", { kind: "put", key: "k", value: "1" } as never);
-    const answer = await fetch(`http://${advertise}`, { method: "POST", body: "return globalThis.k" });
+    const answer = await fetch(`http://${advertise}`, { method: "POST", body: "return global.k" });
     expect(await answer.json()).toBe("1");
   });
 

@@ -1,10 +1,8 @@
 /** A user's workload on real servers: it finds their bugs, and its own mistakes never pass. */
-import { expect, it, onTestFinished, vi } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { WorkloadProcess } from "../../../../../main/kinds/system/workload/workload-process.ts";
 import { drawFrom } from "../../../../../shared/draw.ts";
 import { bookingExample, shortLoad } from "./booking.ts";
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const steps = (...actions: string[]) =>
   `load: { workload: ./workload.ts, for: 0 }\nsteps:\n${actions.map((each) => `  - do: ${each}\n`).join("")}`;

@@ -15,7 +15,7 @@ test("the recording has what a cut and a pause have held, also of a sender that 
   const { network, faults } = cluster.lab;
   const port = cluster.view("B").addresses["main"]!.advertise!.split(":")[1];
   const dial = () =>
-    cluster.do("A", `globalThis.socket = require("net").connect(${port}, "127.0.0.1").on("error", () => {})`);
+    cluster.do("A", `global.socket = require("net").connect(${port}, "127.0.0.1").on("error", () => {})`);
   const write = (text: string) => cluster.do("A", `socket.write(${JSON.stringify(text)})`);
   const lastDetail = async (name: string) => (await cluster.recorded(name)).at(-1)?.detail;
   const effectOf = async (fault: string) => {
@@ -39,14 +39,14 @@ test("the recording has what a cut and a pause have held, also of a sender that 
   expect(() => reset("A")).toThrow(/link/u);
 
   network.makePartition({ kind: "isolate", node: "A" });
-  const lastWords = request("globalThis.hasHeard = true");
+  const lastWords = request("global.hasHeard = true");
   await dial();
   await write(lastWords);
   await eventually(async () => expect((await effectOf("partition"))?.heldBytes).toBe(lastWords.length));
   await faults.kill("A");
   network.heal(false);
   expect((await effectOf("partition"))?.heldBytes).toBe(lastWords.length);
-  await eventually(async () => expect(await cluster.do("B", "return globalThis.hasHeard")).toBe(true));
+  await eventually(async () => expect(await cluster.do("B", "return global.hasHeard")).toBe(true));
 });
 
 test("bytes of a sender that has closed at once are recorded on the lane of their receiver, and counted", async () => {
