@@ -11,11 +11,14 @@ import { loaderOf, scriptOf, styleScriptOf } from "./loader.ts";
 async function modulesOf(root: string): Promise<Record<string, Record<string, unknown>>> {
   // The other builds share the file of settings, and must not wait for this import.
   const { Library } = await import("../studio/library.ts");
+  const { readScenarioText } = await import("../scenario/read-scenario.ts");
   const { recordingFileOf } = await import("../../shared/formats/recorded-lesson/format.ts");
   const folder = join(root, "assets", "scenarios");
-  const library = new Library([folder]);
-  const scenarios = library.list().map((info) => ({ ...info, path: basename(info.path) }));
-  const texts = Object.fromEntries(scenarios.map(({ id }) => [id, library.load(id).text]));
+  const scenarios = new Library([folder]).list().map((info) => ({ ...info, path: basename(info.path) }));
+  for (const { error } of scenarios) if (error !== null) throw new Error(error);
+  const texts = Object.fromEntries(
+    scenarios.map(({ id, path }) => [id, readScenarioText(join(folder, path), path)]),
+  );
   const recordings = scenarios
     .filter(({ isRecorded }) => isRecorded)
     .map(({ id, path }) => [id, readFileSync(join(folder, recordingFileOf(path)), "base64")] as const);
