@@ -47,7 +47,7 @@ export async function buildSite(): Promise<BuiltSite> {
   const host = await serve((request, response) => {
     const [before, below] = request.url!.split(encodeURI(subPath));
     if (before === "") files(Object.assign(request, { url: below }), response);
-    else response.writeHead(404).end();
+    else response.writeHead(404, { "content-type": "text/plain" }).end("Not found");
   });
   const sizes = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .map((name) => ({ name, info: statSync(join(folder, name)) }))

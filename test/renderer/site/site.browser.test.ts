@@ -43,7 +43,24 @@ it("is small, and has its licences and no source maps", () => {
   expect(withoutText(listIn(site.folder), packages)).toEqual([]);
 });
 
-it("opens on the lessons below any path, gives the traces of the command line, and reaches no other host", async () => {
+/** The recordings of real servers are loaded only for their lessons, and are judged in the page. */
+async function expectRecordedLessons(page: Page, requests: readonly string[]): Promise<void> {
+  const loaded = () => requests.filter((url) => url.includes("/recorded-"));
+  expect(loaded()).toEqual([]);
+  for (const id of recordedLessons.map((file) => file.replace(".yaml", "")))
+    expect(await play(page, id)).toMatchObject({ world: "recorded", verdict: { verdict: "holds" } });
+  expect(loaded()).toHaveLength(1);
+  await told(page, /This is a recording of PostgreSQL \d/);
+  await page.keyboard.press("End");
+  await slideIn(page, "change").waitFor();
+  await page.keyboard.press("ArrowRight");
+  await told(page, "lightcone run postgres-failover-loses-commits");
+  expect(await page.getByRole("button", { name: "Run on real processes" }).count()).toBe(0);
+  await follow(page, "#lesson=45-etcd-stale-reads-cured");
+  await told(page, "A run on real processes");
+}
+
+it("opens on the lessons below any path, gives the traces of the command line, loads recordings on demand, and reaches no other host", async () => {
   const { hosted } = visits.site;
   const { page, requests, problems } = await visits.open(hosted);
   await expect.poll(() => shownPlace(page)).toBe("Lessons");
@@ -53,6 +70,7 @@ it("opens on the lessons below any path, gives the traces of the command line, a
     const [run, hash] = await Promise.all([play(page, id), hashOnCommandLine(id)]);
     expect(run).toMatchObject({ status: "over", traceSha256: hash });
   }
+  await expectRecordedLessons(page, requests);
   expect(requests.filter((url) => !url.startsWith(hosted) && !/^(blob|data):/.test(url))).toEqual([]);
   expect(problems).toEqual([]);
 
@@ -76,26 +94,8 @@ it("opens on the lessons below any path, gives the traces of the command line, a
   problems.length = 0;
 });
 
-it("loads the recordings of real servers only for their lessons, and judges them", async () => {
-  const { page, requests } = await visits.open(visits.site.hosted);
-  const loaded = () => requests.filter((url) => url.includes("/recorded-"));
-  await play(page, lesson);
-  expect(loaded()).toEqual([]);
-  for (const id of recordedLessons.map((file) => file.replace(".yaml", "")))
-    expect(await play(page, id)).toMatchObject({ world: "recorded", verdict: { verdict: "holds" } });
-  expect(loaded()).toHaveLength(1);
-  await told(page, /This is a recording of PostgreSQL \d/);
-  await page.keyboard.press("End");
-  await slideIn(page, "change").waitFor();
-  await page.keyboard.press("ArrowRight");
-  await told(page, "lightcone run postgres-failover-loses-commits");
-  expect(await page.getByRole("button", { name: "Run on real processes" }).count()).toBe(0);
-  await follow(page, "#lesson=45-etcd-stale-reads-cured");
-  await told(page, "A run on real processes");
-});
-
 it("tries other settings on a scenario, and opens a column", async () => {
-  const { page, problems } = await visits.open(visits.site.hosted);
+  const { page, problems } = await visits.openCached();
   const button = (name: string | RegExp) => page.getByRole("button", { name });
   await listScenarios(page);
   await page.getByText("A read races with replication").first().click();
@@ -111,7 +111,7 @@ it("tries other settings on a scenario, and opens a column", async () => {
 });
 
 it("asks what if by click and key, keeps it in a link and a file, and says where there is none", async () => {
-  const { page } = await visits.open(`${visits.site.hosted}#lesson=35&slide=3`);
+  const { page } = await visits.openCached("#lesson=35&slide=3");
   const item = (name: string | RegExp) => page.getByRole("menuitem", { name }).first();
   await slideIn(page, 2).locator("text", { hasText: /^A$/ }).first().click({ force: true });
   await item("Crash it at the start").click();
@@ -153,9 +153,7 @@ it("asks what if by click and key, keeps it in a link and a file, and says where
 });
 
 it("opens the rows and the links of a what-if by click and key", async () => {
-  const { page } = await visits.open(
-    `${visits.site.hosted}#lesson=12&slide=2&whatif=delay:READ_REPLY:B:C:1:6000,end`,
-  );
+  const { page } = await visits.openCached("#lesson=12&slide=2&whatif=delay:READ_REPLY:B:C:1:6000,end");
   const slide = slideIn(page, "what-if");
   const button = (name: string) => slide.getByRole("button", { name });
   const says = (words: string | RegExp) => slide.getByText(words).first().waitFor();
@@ -223,7 +221,7 @@ it("plays in a sandboxed frame of another origin, which has neither storage nor 
 it("a link holds a sketch, and neither a link that was cut short nor Back loses what was typed", async () => {
   const { hosted } = visits.site;
   const text = "P: a\nP -> Q: <b>m1</b>\nQ: größer";
-  const { page } = await visits.open(`${hosted}#sketch=${await packSketch(text)}`);
+  const { page } = await visits.openCached(`#sketch=${await packSketch(text)}`);
   await expect.poll(() => sketchIn(page)).toBe(text);
   await place(page, "Lessons").click();
   await expect.poll(() => fragmentOf(page)).toBe("#lessons");
@@ -339,7 +337,7 @@ it("from the disk, an algorithm gives the traces of the command line, and no cod
 });
 
 it("keeps edited code over a reload and a reset, and runs the code of a link only after a click", async () => {
-  const { page } = await visits.open(visits.site.hosted);
+  const { page } = await visits.openCached();
   const algorithm = new AlgorithmPlace(page);
   await page.getByRole("button", { name: "paxos.ts" }).click();
   await algorithm.paste(counter());
@@ -377,7 +375,7 @@ it("keeps edited code over a reload and a reset, and runs the code of a link onl
 });
 
 it("breaks Paxos step by hand, without a lab", async () => {
-  const { page } = await visits.open(`${visits.site.hosted}#algorithm=paxos`);
+  const { page } = await visits.openCached("#algorithm=paxos");
   await beginByHand(page);
   await takeDiskAway(page);
   await click(page, ...forgetfulAcceptor);
@@ -386,7 +384,7 @@ it("breaks Paxos step by hand, without a lab", async () => {
 
 it("keeps presenting a lesson or a sketch over a reload", async () => {
   for (const link of ["lesson=12", `sketch=${await packSketch("P -> Q: m\nQ -> P: n")}`]) {
-    const { page } = await visits.open(`${visits.site.hosted}#${link}`);
+    const { page } = await visits.openCached(`#${link}`);
     await slideIn(page)
       .or(editor(page).filter({ hasText: "Q -> P" }))
       .waitFor();

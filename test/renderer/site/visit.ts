@@ -1,5 +1,5 @@
 /** Visits of the built site in a real browser. A visit fails when the page throws, or when its policy blocks something. */
-import type { BrowserContextOptions, Frame, Page } from "playwright-core";
+import type { BrowserContext, BrowserContextOptions, Frame, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
 import type { ScenarioRunState } from "../../../shared/contract/studio.ts";
 import { borrowBrowser, type BorrowedBrowser } from "../../shared-browser.ts";
@@ -7,9 +7,13 @@ import { eventually } from "../../eventually.ts";
 import { buildSite, type BuiltSite } from "./built-site.ts";
 import { command } from "../shell/ways.ts";
 
+const viewport = { width: 1280, height: 800 };
+
 export class Visits {
   site!: BuiltSite;
   browser!: BorrowedBrowser;
+  /** It stays open on the host, so that the pages of its context keep their process and their compiled code. */
+  #keeper: Page | undefined;
 
   /** Must be called at the top of a test file. */
   constructor() {
@@ -22,9 +26,32 @@ export class Visits {
     });
   }
 
-  /** `problems` must be empty at the end of the test. */
+  /** A first visit. `problems` must be empty at the end of the test. */
   async open(address: string, options: BrowserContextOptions = {}) {
-    const page = await this.browser.newPage({ viewport: { width: 1280, height: 800 }, ...options });
+    return this.#visit(await this.browser.newPage({ viewport, ...options }), address);
+  }
+
+  /** A cheaper visit of the host: the browser may have the scripts already, but the site has stored nothing. */
+  async openCached(fragment = "", options: Pick<BrowserContextOptions, "viewport" | "reducedMotion"> = {}) {
+    const page = await (await this.#emptiedContext()).newPage();
+    if (options.viewport) await page.setViewportSize(options.viewport);
+    if (options.reducedMotion) await page.emulateMedia({ reducedMotion: options.reducedMotion });
+    const { problems } = await this.#visit(page, this.site.hosted + fragment);
+    return { page, problems };
+  }
+
+  async #emptiedContext(): Promise<BrowserContext> {
+    if (this.#keeper === undefined) {
+      this.#keeper = await (await this.browser.newContext({ viewport })).newPage();
+      await this.#keeper.goto(new URL("/nothing", this.site.hosted).href);
+    }
+    const context = this.#keeper.context();
+    for (const page of context.pages()) if (page !== this.#keeper) await page.close();
+    await this.#keeper.evaluate(() => localStorage.clear());
+    return context;
+  }
+
+  async #visit(page: Page, address: string) {
     page.setDefaultTimeout(60_000);
     const [problems, requests]: [string[], string[]] = [[], []];
     page.on("pageerror", (error) => problems.push(error.message));

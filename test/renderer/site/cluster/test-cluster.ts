@@ -10,6 +10,8 @@ import { atStep, choice, enterByHand, goBack, holdingsOf, sendWrite } from "../.
 import type { Visits } from "../visit.ts";
 
 const viewport = { width: 1440, height: 900 };
+/** Moving messages keep the page drawing. The first test has them. */
+const still = { viewport, reducedMotion: "reduce" } as const;
 
 const controls = (page: Page) => page.getByRole("region", { name: "Lab controls" });
 const press = (page: Page, name: string) => controls(page).getByRole("button", { name, exact: true }).click();
@@ -69,7 +71,7 @@ export function testCluster(visits: Visits): void {
   });
 
   it("goes back in a demonstration, and continues with another choice", async () => {
-    const { page, problems } = await visits.open(`${visits.site.hosted}#lab`, { viewport });
+    const { page, problems } = await visits.openCached("#lab", still);
     await page.getByRole("heading", { name: "A simulated cluster of 5 nodes" }).waitFor();
     await enterByHand(page);
     await sendWrite(page, "node-1", "milk");
@@ -87,21 +89,8 @@ export function testCluster(visits: Visits): void {
     expect(problems).toEqual([]);
   });
 
-  it("runs Raft as in the paper", async () => {
-    const { page, problems } = await visits.open(`${visits.site.hosted}#lab`, { viewport });
-    await page.getByRole("heading", { name: "A simulated cluster of 5 nodes" }).waitFor();
-    await command(page, "New cluster");
-    await page.getByLabel("Consistency").selectOption("paper");
-    await page.getByRole("button", { name: "Start the cluster" }).click();
-    await page.getByRole("button", { name: /5 nodes.*Raft as in the paper/ }).waitFor();
-    await enterByHand(page);
-    await page.getByRole("button", { name: "Start an election at node-3" }).click();
-    await choice(page, "Deliver", "vote\\? node-3 → node-2").waitFor();
-    expect(problems).toEqual([]);
-  });
-
-  it("runs a cluster of another kind", async () => {
-    const { page } = await visits.open(visits.site.hosted, { viewport });
+  it("runs a cluster of another kind, and then Raft as in the paper", async () => {
+    const { page, problems } = await visits.openCached("", still);
     await goTo(page, "Lab");
     await page.getByRole("heading", { name: "A simulated cluster of 5 nodes" }).waitFor();
     await command(page, "New cluster");
@@ -114,10 +103,20 @@ export function testCluster(visits: Visits): void {
       .locator('[data-part="keys"]')
       .getByRole("row", { name: /^node-5.*milk.*up to date/ })
       .waitFor();
+
+    await command(page, "New cluster");
+    await page.getByLabel("Kind of node").selectOption("store");
+    await page.getByLabel("Consistency").selectOption("paper");
+    await page.getByRole("button", { name: "Start the cluster" }).click();
+    await page.getByRole("button", { name: /5 nodes.*Raft as in the paper/ }).waitFor();
+    await enterByHand(page);
+    await page.getByRole("button", { name: "Start an election at node-3" }).click();
+    await choice(page, "Deliver", "vote\\? node-3 → node-2").waitFor();
+    expect(problems).toEqual([]);
   });
 
   it("closes the card of the old cluster, and cuts seven voters into three sides", async () => {
-    const { page } = await visits.open(`${visits.site.hosted}#lab`, { viewport });
+    const { page } = await visits.openCached("#lab", still);
     const welcome = (nodes: number) =>
       page.getByRole("heading", { name: `A simulated cluster of ${nodes} nodes` });
     await welcome(5).waitFor();
