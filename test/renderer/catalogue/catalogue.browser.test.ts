@@ -1,8 +1,10 @@
 /** The place Lessons, in the real window. */
 import { expect, it } from "vitest";
-import { useRealWindow } from "../shell/real-window.ts";
+import { shareLab } from "../shared-lab.ts";
+import { RealWindow } from "../shell/real-window.ts";
 
-const real = useRealWindow(1);
+const real = new RealWindow(1);
+shareLab(real);
 const slide = (words: string) => real.page.getByText(words).first();
 
 it("finds a lesson by a word of its explanation, and plays it", async () => {

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { beforeEach, expect, it } from "vitest";
 import { Axe } from "../shell/axe.ts";
-import { useRealWindow } from "../shell/real-window.ts";
+import { shareLab } from "../shared-lab.ts";
+import { RealWindow } from "../shell/real-window.ts";
 import { spoilTab } from "../shell/shared-tab.ts";
 import { goOnTo, playLesson, slideIn } from "./ways.ts";
 
@@ -42,17 +43,19 @@ changes:
     proof: { look: [arrived] }
     expect: [{ before: [sent, arrived] }]
 `;
-const [first, second] = [
-  { lesson: 91, name: "One message" },
-  { lesson: 92, name: "A wrong label" },
-];
+const first = { lesson: 91, name: "" };
+const second = { lesson: 92, name: "A wrong label" };
+let plays = 0;
 
-const real = useRealWindow(1, { hasLessons: false });
+const real = new RealWindow(1, { hasLessons: false });
+shareLab(real);
 const { button } = real;
 let page: Page;
 beforeEach(async () => {
   const folder = join(real.running.dataDir, "scenarios");
-  mkdirSync(folder);
+  mkdirSync(folder, { recursive: true });
+  // The lab still has the recordings of the earlier tests.
+  first.name = `One message ${++plays}`;
   writeFileSync(join(folder, "one.yaml"), lessonOf(first.lesson, first.name, "m1"));
   writeFileSync(join(folder, "wrong.yaml"), lessonOf(second.lesson, second.name, "m2"));
   ({ page } = real);

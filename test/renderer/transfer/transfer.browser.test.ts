@@ -12,11 +12,13 @@ import { writeRecording } from "../../../main/transfer/recording.ts";
 import { storeViews } from "../shell/panels.ts";
 import { markup, report, stormRecording } from "../../main/transfer/recordings.ts";
 import { nextSlide, slideIn } from "../slides/ways.ts";
-import { useRealWindow } from "../shell/real-window.ts";
+import { shareLab } from "../shared-lab.ts";
+import { RealWindow } from "../shell/real-window.ts";
 import { openView, showDetail } from "../shell/ways.ts";
 import { dropFile } from "./ways.ts";
 
-const real = useRealWindow(1, { hasLessons: false });
+const real = new RealWindow(1, { hasLessons: false });
+const spoilLab = shareLab(real);
 const dir = mkdtempSync(join(tmpdir(), "lightcone-transfer-test-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
@@ -139,16 +141,12 @@ it("asks for the pattern of an unknown log, cancels one that never ends, and exp
   expect(real.complaints).toEqual([]);
 });
 
-it("opens Jaeger's download, and names a file that it does not read without asking for a pattern", async () => {
+it("names a file that it does not read without asking for a pattern, and opens Jaeger's download, OTLP in protobuf and a plain log", async () => {
   await dropSample("zipkin-js-v1.json");
   await real.page.getByText(/^zipkin-js-v1\.json is a trace in version 1 of Zipkin's/).waitFor();
   expect(await real.page.getByRole("dialog").count()).toBe(0);
   await dropSample("jaeger-download.json");
   await real.panel("events").getByText("charge card").first().waitFor();
-  expect(real.complaints).toEqual([]);
-});
-
-it("opens OTLP in protobuf, and says that the order of a plain log is inferred", async () => {
   await dropSample("every-field.otlp.pb");
   await real.panel("events").getByText("card checked").first().waitFor();
   await dropSample("request-ids.log");
@@ -177,6 +175,7 @@ it("hands the trace of the running cluster to a page that answers like Perfetto"
 });
 
 it("saves a scenario with the background load, and offers it when it was left out", async () => {
+  spoilLab();
   await real.running.call("cluster.new", { nodes: 3, preset: "lab" });
   await real.running.call("load.set", { running: true, opsPerSecond: 10 });
   await expect.poll(async () => (await real.running.state()).load.ok, { timeout: 30_000 }).toBeGreaterThan(2);
@@ -196,6 +195,7 @@ it("saves a scenario with the background load, and offers it when it was left ou
 
 it("saves what was done by hand as a scenario, plays it when it is dropped, and names the line of a mistake", async () => {
   const save = () => chooseInMenu(real.page, "Save what I did as a scenario");
+  spoilLab();
   await real.running.call("cluster.new", { nodes: 3, preset: "lab" });
   await real.live(3).waitFor();
   await real.idle();

@@ -2,13 +2,15 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { useRealWindow } from "../../../shell/real-window.ts";
+import { shareLab } from "../../../shared-lab.ts";
+import { RealWindow } from "../../../shell/real-window.ts";
 import { dropFile } from "../../../transfer/ways.ts";
 import { inProcess } from "../../../../command/in-process.ts";
 import { temporaryDir } from "../../../../main/lab/temporary.ts";
 import { click, forgetfulAcceptor, openByHand, takeDiskAway } from "./by-hand.ts";
 
-const real = useRealWindow(1, { hasLessons: false }, { width: 1440, height: 860 });
+const real = new RealWindow(1, { hasLessons: false });
+shareLab(real, { width: 1440, height: 860 });
 let folder: string;
 const lightcone = (...words: string[]) => inProcess(words, { cwd: folder });
 const properties = () => real.page.getByRole("list", { name: "Properties" }).innerText();
@@ -71,32 +73,7 @@ it("breaks Paxos without a disk by clicks, goes back, and does not break it with
   expect(await properties()).toMatch(/chosen” holds\s+“every proposer knows” holds$/);
 });
 
-it("saves a scenario that the command and the Lab find violated, and that real processes refuse", async () => {
-  const saved = await save();
-  expect(lightcone("simulate", saved)).toMatchObject({
-    status: 1,
-    stdout: expect.stringContaining('"one value is chosen" is false'),
-  });
-  expect(lightcone("run", saved).stderr).toContain("cannot be played on real processes");
-  expect(readdirSync(join(folder, "run-paxos-by-hand-1"))).toContain("verdict.json");
-
-  await real.goTo("Lab");
-  await dropFile(real.page, "paxos-by-hand.yaml", readFileSync(saved));
-  await expect
-    .poll(() => real.page.evaluate("window.__lightcone.lab().studio.run?.verdict?.verdict"), {
-      timeout: 60_000,
-    })
-    .toBe("violated");
-});
-
-it("delivers a message on its arrow", async () => {
-  await press("Home", "PageDown");
-  await real.panel("hand").locator("[data-timeline] svg").getByText("2", { exact: true }).click();
-  await real.page.getByRole("menuitem", { name: "Deliver" }).click();
-  await expect.poll(currentStep).toBe("2 deliver PREPARE A → B");
-});
-
-it("is used by keys alone, also in lecture mode", async () => {
+it("is used by keys alone, also in lecture mode, and delivers a message on its arrow", async () => {
   await press("Home", "PageDown", "l", "ArrowDown", "ArrowDown", "c", "x", "2", "l");
   expect(await steps().getByRole("button").allTextContents()).toEqual([
     "0 the nodes start",
@@ -107,10 +84,24 @@ it("is used by keys alone, also in lecture mode", async () => {
   ]);
   await click(real.page, "Restore them");
   expect(await steps().getByRole("button").count()).toBe(1 + forgetfulAcceptor.length);
+
+  await press("Home", "PageDown");
+  await real.panel("hand").locator("[data-timeline] svg").getByText("2", { exact: true }).click();
+  await real.page.getByRole("menuitem", { name: "Deliver" }).click();
+  await expect.poll(currentStep).toBe("2 deliver PREPARE A → B");
 });
 
-it("opens the saved scenario to step on, and keeps the later steps when an edit makes one impossible", async () => {
-  const saved = await save();
+function expectViolatedOnCommandLine(saved: string): void {
+  expect(lightcone("simulate", saved)).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining('"one value is chosen" is false'),
+  });
+  expect(lightcone("run", saved).stderr).toContain("cannot be played on real processes");
+  expect(readdirSync(join(folder, "run-paxos-by-hand-1"))).toContain("verdict.json");
+}
+
+/** The later steps are kept when an edit makes one impossible. */
+async function expectToStepOn(saved: string): Promise<void> {
   await openByHand(real.page, "Ricart-Agrawala");
   const wrong = join(folder, "wrong.yaml");
   writeFileSync(wrong, readFileSync(saved, "utf8").replace("PROMISE", "PROMISED"));
@@ -140,4 +131,18 @@ it("opens the saved scenario to step on, and keeps the later steps when an edit 
   ]);
   await paste(code);
   expect(await currentStep()).toBe("13 deliver CHOSEN A → B");
+}
+
+it("saves a scenario that opens to step on, that the command and the Lab find violated, and that real processes refuse", async () => {
+  const saved = await save();
+  expectViolatedOnCommandLine(saved);
+  await expectToStepOn(saved);
+
+  await real.goTo("Lab");
+  await dropFile(real.page, "paxos-by-hand.yaml", readFileSync(saved));
+  await expect
+    .poll(() => real.page.evaluate("window.__lightcone.lab().studio.run?.verdict?.verdict"), {
+      timeout: 60_000,
+    })
+    .toBe("violated");
 });
