@@ -7,6 +7,7 @@ import { tinyLesson } from "../../main/transfer/lesson.ts";
 import { lettersOf, readers } from "../../shared/pictures/handouts/contents.ts";
 import { lostValueFile } from "../kinds/program/lost-value.ts";
 import { RealWindow } from "../shell/real-window.ts";
+import { slideIn } from "../slides/ways.ts";
 import { pictureOf, writeOf, writeOnBothSides } from "../timeline/story/by-hand.ts";
 import { dropFile } from "./ways.ts";
 
@@ -119,7 +120,7 @@ async function expectWordsSaved(name: string, named: string, words: readonly str
 
 describe("of a live cluster", () => {
   beforeAll(async () => {
-    await real.startLab();
+    await real.startSimulatedLab();
     await real.open(size);
     await writeOnBothSides(real.page);
     return () => real.endLab();
@@ -182,22 +183,15 @@ async function openSlide(): Promise<void> {
 }
 
 describe("of a dropped file", () => {
-  beforeEach(async () => {
+  beforeAll(async () => {
     await real.startLab(1);
-    await real.open(size);
     return () => real.endLab();
   });
+  beforeEach(() => real.open(size));
 
-  it("a slide has the cone of its selected event", async () => {
+  it("a what-if is saved in the place of its slide, and the slide has the cone of its selected event", async () => {
     const { page } = real;
     await openSlide();
-    await page.locator('[data-slide] path[data-target*="event"][d*="A"]').last().dispatchEvent("click");
-    await expectSaved("slide", "this slide", page.locator("[data-slide] > svg"), ["past"]);
-  });
-
-  it("a what-if is saved in the place of its slide", async () => {
-    await openSlide();
-    const { page } = real;
     await page.getByRole("button", { name: /^What if/ }).click();
     await page.getByRole("menuitem", { name: "A", exact: true }).click();
     await page.getByRole("menuitem", { name: "Crash it at the start" }).press("Enter");
@@ -207,6 +201,11 @@ describe("of a dropped file", () => {
       "this slide",
       await page.locator("[data-slide] > svg text").allTextContents(),
     );
+
+    await page.keyboard.press("Escape");
+    await slideIn(page, 2).waitFor();
+    await page.locator('[data-slide] path[data-target*="event"][d*="A"]').last().dispatchEvent("click");
+    await expectSaved("slide", "this slide", page.locator("[data-slide] > svg"), ["past"]);
   });
 
   it("a proof is saved in the place of the timeline", async () => {
