@@ -15,7 +15,7 @@ import { temporaryDir } from "../../main/lab/temporary.ts";
 import { storeWith } from "../../main/plug-ins/stores.ts";
 import { goOnTo, nextSlide, slideIn } from "../slides/ways.ts";
 import { dropFile } from "../transfer/ways.ts";
-import { useRealWindow } from "../shell/real-window.ts";
+import { type LabChoice, type RealWindow, useRealWindow } from "../shell/real-window.ts";
 import { fillWrite } from "../shell/ways.ts";
 
 /** Violated under every seed: the clock is in memory, so the numbers begin again after the restart. */
@@ -41,51 +41,60 @@ expect: []
 `;
 const misspelt = "name: Misspelt\nstep: []\n";
 
-describe("scenarios in the window", () => {
-  const real = useRealWindow(1);
-  const { complaints, idle, button, panel } = real;
-  let page: Page;
-  let running: RunningLab;
+let real: RealWindow;
+let page: Page;
+let running: RunningLab;
+
+/** Each test has a lab of one node, with four scenarios of the user's. */
+function giveEachALab(choice: LabChoice): void {
+  const own = useRealWindow(1, choice);
   beforeEach(() => {
-    const folder = join(real.running.dataDir, "scenarios");
+    real = own;
+    ({ page, running } = real);
+    const folder = join(running.dataDir, "scenarios");
     mkdirSync(folder);
     copyFileSync(join(import.meta.dirname, "without-slides.yaml"), join(folder, "without-slides.yaml"));
     writeFileSync(join(folder, "twice.yaml"), twice);
     writeFileSync(join(folder, "patient.yaml"), patient);
     writeFileSync(join(folder, "misspelt.yaml"), misspelt);
-    ({ page, running } = real);
   });
+}
 
-  const scenario = (name: RegExp) =>
-    page.getByRole("list", { name: "Scenarios" }).getByRole("button", { name });
-  const isFocused = (name: RegExp) =>
-    scenario(name).evaluate((element) => element === document.activeElement);
-  const spoken = (text: string | RegExp) =>
-    page.locator('[data-part="spoken"]').getByText(text).waitFor({ state: "attached" });
-  const explanation = () => page.getByRole("complementary", { name: "Explanation" });
-  const outcome = () => page.getByRole("region", { name: "The last run" });
-  const expectations = () => outcome().getByRole("list", { name: "Expectations" }).getByRole("button");
-  const selectedEvent = (name: string) => panel("inspector").getByRole("heading", { name });
+const button = (name: string) => real.button(name);
+const panel = (name: string) => real.panel(name);
+const scenario = (name: RegExp) =>
+  page.getByRole("list", { name: "Scenarios" }).getByRole("button", { name });
+const isFocused = (name: RegExp) => scenario(name).evaluate((element) => element === document.activeElement);
+const spoken = (text: string | RegExp) =>
+  page.locator('[data-part="spoken"]').getByText(text).waitFor({ state: "attached" });
+const explanation = () => page.getByRole("complementary", { name: "Explanation" });
+const outcome = () => page.getByRole("region", { name: "The last run" });
+const expectations = () => outcome().getByRole("list", { name: "Expectations" }).getByRole("button");
+const newestSeen = () => page.evaluate(() => window.__lightcone.events().at(-1)?.id ?? 0);
+const selectedEvent = (name: string) => panel("inspector").getByRole("heading", { name });
 
-  /** The lab opens the recording only when the user is typing into the form Write, which must stay. */
-  async function simulateAndTurnToForm(): Promise<void> {
-    const { lab } = running;
-    const dispatch = lab.dispatch.bind(lab);
-    const typed = Promise.withResolvers<void>();
-    lab.dispatch = async (name, params) => {
-      if (name === "session.open") await typed.promise;
-      return dispatch(name, params);
-    };
-    await button("Simulate").click();
-    await real.goTo("Lab");
-    const form = await fillWrite(page, "cart", "milk");
-    typed.resolve();
-    const offer = button("Open its recording");
-    await offer.or(slideIn(page, 0)).waitFor();
-    expect(await form.count()).toBe(1);
-    await page.keyboard.press("Escape");
-    await form.waitFor({ state: "detached" });
-  }
+/** The lab opens the recording only when the user is typing into the form Write, which must stay. */
+async function simulateAndTurnToForm(): Promise<void> {
+  const { lab } = running;
+  const dispatch = lab.dispatch.bind(lab);
+  const typed = Promise.withResolvers<void>();
+  lab.dispatch = async (name, params) => {
+    if (name === "session.open") await typed.promise;
+    return dispatch(name, params);
+  };
+  await button("Simulate").click();
+  await real.goTo("Lab");
+  const form = await fillWrite(page, "cart", "milk");
+  typed.resolve();
+  const offer = button("Open its recording");
+  await offer.or(slideIn(page, 0)).waitFor();
+  expect(await form.count()).toBe(1);
+  await page.keyboard.press("Escape");
+  await form.waitFor({ state: "detached" });
+}
+
+describe("the user's scenarios", () => {
+  giveEachALab({ hasLessons: false });
 
   it("plays a scenario: simulated, as a deck of its steps, the answer hidden until its end, then its proof", async () => {
     // The inspector then calls events by their recorded names.
@@ -139,7 +148,7 @@ describe("scenarios in the window", () => {
     await concurrent.click();
     await selectedEvent("TELL").waitFor();
     await drawing.evaluate((view) => view.remove());
-    await idle();
+    await real.idle();
     await concurrent.getByText("event 1 of 2").waitFor();
     await concurrent.click();
     await selectedEvent("e internal, local").waitFor();
@@ -156,8 +165,8 @@ describe("scenarios in the window", () => {
     });
     await button("Copy the hash of the trace").click();
     await expect.poll(() => page.evaluate(() => String(getSelection()))).toMatch(/^[0-9a-f]{64}$/);
-    await idle();
-    expect(complaints).toEqual([]);
+    await real.idle();
+    expect(real.complaints).toEqual([]);
     await outcome().getByRole("listitem").filter({ hasText: "d ∥ e" }).getByText("Why?").click();
     await page.getByRole("heading", { name: "Why does this hold: d ∥ e" }).waitFor();
     await page.getByRole("button", { name: "C recorded a local event" }).waitFor();
@@ -204,10 +213,8 @@ describe("scenarios in the window", () => {
     await page.keyboard.press("x");
     await goOnTo(page, "answer");
     await spoken("Violated. Expected: no id is handed out twice.");
-    expect(complaints).toEqual([]);
+    expect(real.complaints).toEqual([]);
   });
-
-  const newestSeen = () => page.evaluate(() => window.__lightcone.events().at(-1)?.id ?? 0);
 
   it("runs a scenario on real processes beside the cluster, and cancels it when told", async () => {
     await real.listScenarios();
@@ -228,20 +235,6 @@ describe("scenarios in the window", () => {
     await expect.poll(async () => (await running.state()).studio.run?.status).toBe("cancelled");
   });
 
-  it("brings up the view that a step names, also in lecture mode, and closes it with the recording", async () => {
-    await real.listScenarios();
-    await scenario(/Reading from a leader, with the fix/).click();
-    await button("Simulate").click();
-    await goOnTo(page, "step");
-    await button("Show the Raft logs").click();
-    await button("Close the Raft logs").waitFor();
-    await page.keyboard.press("l");
-    await page.getByRole("main", { name: "Lecture mode" }).getByRole("region", { name: "Group 0" }).waitFor();
-    await page.keyboard.press("l");
-    await button("Back to live").click();
-    await panel("ring").waitFor();
-  });
-
   it("forgets the mistake of a lesson when it is dropped again, and keeps its messages off the slide's buttons", async () => {
     const lesson = /```yaml\n(.*?)```/s.exec(textOfFile("docs/writing-lessons.md"))![1]!;
     const drop = (text: string) => dropFile(page, "mine.yaml", Buffer.from(text));
@@ -256,69 +249,6 @@ describe("scenarios in the window", () => {
     const message = page.getByRole("listitem").filter({ hasText: "not well-formed YAML" });
     const [box, below] = [(await message.boundingBox())!, (await next.boundingBox())!];
     expect(box.y + box.height).toBeLessThanOrEqual(below.y);
-  });
-
-  it("says what is wrong in a file, and where one's own go", async () => {
-    await real.listScenarios();
-    await scenario(/misspelt/).click();
-    await panel("lessons")
-      .getByText(/^misspelt\.yaml:2: /)
-      .waitFor();
-    expect(await button("Simulate").count()).toBe(0);
-    await panel("lessons")
-      .getByText(join(running.dataDir, "scenarios", "misspelt.yaml"))
-      .waitFor();
-    await scenario(/Without slides/).click();
-    await page.getByLabel("Seed", { exact: true }).fill("many");
-    await page.getByText(/^A seed is a whole number/).waitFor();
-    await expect.poll(() => button("Simulate").isDisabled()).toBe(true);
-  });
-
-  it("leads from the palette to the list, which arrows go through", async () => {
-    await page.keyboard.press("ControlOrMeta+Shift+P");
-    await page.getByPlaceholder("Type a command").fill("run a scenario");
-    await page.getByRole("option", { name: "Run a scenario…", selected: true }).waitFor();
-    await page.keyboard.press("Enter");
-    await expect.poll(() => isFocused(/Happened-before/)).toBe(true);
-    await page.keyboard.press("ArrowDown");
-    await expect.poll(() => isFocused(/The order of delivery/)).toBe(true);
-    await page.keyboard.press("Enter");
-    await expect.poll(() => scenario(/The order of delivery/).getAttribute("aria-pressed")).toBe("true");
-  });
-
-  it("hunts, makes the failure small, and opens it at its proof", async () => {
-    await real.showDetail("messages");
-    await real.goTo("Hunts");
-    await panel("hunts").getByText("A hunt plays one scenario under many seeds").waitFor();
-    await panel("hunts").getByText("register whose readers do not write back").waitFor();
-    await page.getByLabel("Scenario").selectOption({ label: "Numbers given out twice" });
-    await page.getByLabel("Seeds to").fill("0");
-    await page.getByText("The first seed is greater than the last: swap them.").waitFor();
-    await expect.poll(() => button("Hunt").isDisabled()).toBe(true);
-    await page.getByLabel("Seeds to").fill("3");
-    await page.getByText("Stop at the first failure").click();
-    await button("Hunt").click();
-
-    const failures = page.getByRole("list", { name: "Seeds that failed" });
-    await page.getByText("The hunt is over. 3 failures.").waitFor();
-    await expect.poll(() => failures.getByRole("listitem").count()).toBe(3);
-    await expect
-      .poll(() => page.getByRole("progressbar", { name: "Seeds tried" }).getAttribute("value"))
-      .toBe("3");
-    const second = failures.getByRole("button", { name: /Seed 2/ });
-    await second.getByText(/Minimised: 3 → 1 node,/).waitFor();
-    await second.click();
-
-    await page.getByText("Saved recording").waitFor();
-    const { studio } = await running.state();
-    const proof = studio.hunt?.failures.find(({ seed }) => seed === 2)?.proof;
-    expect(proof).toEqual(expect.any(Number));
-    const named = `window.__lightcone.events().find((event) => event.id === ${proof}).name`;
-    await expect.poll(() => page.evaluate(named)).toBe("minted");
-    await button("Open in the timeline").click();
-    await selectedEvent("minted").waitFor();
-    await button("Show as slides").waitFor();
-    expect(complaints).toEqual([]);
   });
 
   it("opens a merged hunt from elsewhere, shows its groups and gaps, and opens a failure at its proof", async () => {
@@ -351,26 +281,7 @@ describe("scenarios in the window", () => {
     );
     await page.getByRole("button", { name: /Seed 3, and 3 more like it.*Like it: 1, 4, 6/ }).click();
     await selectedEvent("minted").waitFor();
-    expect(complaints).toEqual([]);
-  });
-
-  it("cancels a hunt that would take long, and keeps what it knows", async () => {
-    await real.goTo("Hunts");
-    const progress = page.getByRole("region", { name: "Progress of the hunt" });
-    const reached = progress.getByRole("table", { name: /rare paths? reached/ });
-    await page.getByLabel("Scenario").selectOption({ label: "Unique ids in a storm" });
-    await page.getByLabel("Seeds to").fill("1000000");
-    await button("Hunt").click();
-    await progress.getByText("seeds 1 to 1000000").waitFor();
-    await reached.waitFor();
-    await button("Cancel the hunt").click();
-    await page.getByText(/^The hunt was cancelled\./).waitFor();
-    expect(await page.getByRole("region", { name: "What was checked" }).innerText()).toMatch(
-      /client operations\. Random faults were drawn from: [^]*expectations held:\s+\w/,
-    );
-    expect(await page.getByRole("list", { name: "Saved hunts" }).innerText()).toMatch(/\d{4}, \d\d:\d\d/);
-    await button("Hunt").waitFor();
-    await expect.poll(() => reached.count()).toBe(1);
+    expect(real.complaints).toEqual([]);
   });
 
   it("asks before it plays a dropped scenario that names code, and only once", async () => {
@@ -421,7 +332,7 @@ steps: [{ do: { call: { node: n0, request: { kind: echo, echo: hi } } } }]`;
     await outcome()
       .getByText(/^Note: .*debug/)
       .waitFor();
-    expect(complaints).toEqual([]);
+    expect(real.complaints).toEqual([]);
   });
 
   it("plays and hunts a scenario that names an algorithm, whose failure opens at its proof as a file", async () => {
@@ -448,6 +359,103 @@ steps: [{ do: { call: { node: n0, request: { kind: echo, echo: hi } } } }]`;
     await page.goto("about:blank");
     await page.goto(addressShowing(real.host.url, sessions));
     await panel("inspector").getByText("“one inside” is broken").first().waitFor();
-    expect(complaints).toEqual([]);
+    expect(real.complaints).toEqual([]);
+  });
+});
+
+describe("with the shipped scenarios", () => {
+  giveEachALab({ hasLessons: true });
+
+  it("brings up the view that a step names, also in lecture mode, and closes it with the recording", async () => {
+    await real.listScenarios();
+    await scenario(/Reading from a leader, with the fix/).click();
+    await button("Simulate").click();
+    await goOnTo(page, "step");
+    await button("Show the Raft logs").click();
+    await button("Close the Raft logs").waitFor();
+    await page.keyboard.press("l");
+    await page.getByRole("main", { name: "Lecture mode" }).getByRole("region", { name: "Group 0" }).waitFor();
+    await page.keyboard.press("l");
+    await button("Back to live").click();
+    await panel("ring").waitFor();
+  });
+
+  it("leads from the palette to the list, which arrows go through, and which says what is wrong in a file and where it lies", async () => {
+    await page.keyboard.press("ControlOrMeta+Shift+P");
+    await page.getByPlaceholder("Type a command").fill("run a scenario");
+    await page.getByRole("option", { name: "Run a scenario…", selected: true }).waitFor();
+    await page.keyboard.press("Enter");
+    await expect.poll(() => isFocused(/Happened-before/)).toBe(true);
+    await page.keyboard.press("ArrowDown");
+    await expect.poll(() => isFocused(/The order of delivery/)).toBe(true);
+    await page.keyboard.press("Enter");
+    await expect.poll(() => scenario(/The order of delivery/).getAttribute("aria-pressed")).toBe("true");
+
+    await scenario(/misspelt/).click();
+    await panel("lessons")
+      .getByText(/^misspelt\.yaml:2: /)
+      .waitFor();
+    expect(await button("Simulate").count()).toBe(0);
+    await panel("lessons")
+      .getByText(join(running.dataDir, "scenarios", "misspelt.yaml"))
+      .waitFor();
+    await scenario(/Without slides/).click();
+    await page.getByLabel("Seed", { exact: true }).fill("many");
+    await page.getByText(/^A seed is a whole number/).waitFor();
+    await expect.poll(() => button("Simulate").isDisabled()).toBe(true);
+  });
+
+  it("hunts, makes the failure small, and opens it at its proof", async () => {
+    await real.showDetail("messages");
+    await real.goTo("Hunts");
+    await panel("hunts").getByText("A hunt plays one scenario under many seeds").waitFor();
+    await panel("hunts").getByText("register whose readers do not write back").waitFor();
+    await page.getByLabel("Scenario").selectOption({ label: "Numbers given out twice" });
+    await page.getByLabel("Seeds to").fill("0");
+    await page.getByText("The first seed is greater than the last: swap them.").waitFor();
+    await expect.poll(() => button("Hunt").isDisabled()).toBe(true);
+    await page.getByLabel("Seeds to").fill("3");
+    await page.getByText("Stop at the first failure").click();
+    await button("Hunt").click();
+
+    const failures = page.getByRole("list", { name: "Seeds that failed" });
+    await page.getByText("The hunt is over. 3 failures.").waitFor();
+    await expect.poll(() => failures.getByRole("listitem").count()).toBe(3);
+    await expect
+      .poll(() => page.getByRole("progressbar", { name: "Seeds tried" }).getAttribute("value"))
+      .toBe("3");
+    const second = failures.getByRole("button", { name: /Seed 2/ });
+    await second.getByText(/Minimised: 3 → 1 node,/).waitFor();
+    await second.click();
+
+    await page.getByText("Saved recording").waitFor();
+    const { studio } = await running.state();
+    const proof = studio.hunt?.failures.find(({ seed }) => seed === 2)?.proof;
+    expect(proof).toEqual(expect.any(Number));
+    const named = `window.__lightcone.events().find((event) => event.id === ${proof}).name`;
+    await expect.poll(() => page.evaluate(named)).toBe("minted");
+    await button("Open in the timeline").click();
+    await selectedEvent("minted").waitFor();
+    await button("Show as slides").waitFor();
+    expect(real.complaints).toEqual([]);
+  });
+
+  it("cancels a hunt that would take long, and keeps what it knows", async () => {
+    await real.goTo("Hunts");
+    const progress = page.getByRole("region", { name: "Progress of the hunt" });
+    const reached = progress.getByRole("table", { name: /rare paths? reached/ });
+    await page.getByLabel("Scenario").selectOption({ label: "Unique ids in a storm" });
+    await page.getByLabel("Seeds to").fill("1000000");
+    await button("Hunt").click();
+    await progress.getByText("seeds 1 to 1000000").waitFor();
+    await reached.waitFor();
+    await button("Cancel the hunt").click();
+    await page.getByText(/^The hunt was cancelled\./).waitFor();
+    expect(await page.getByRole("region", { name: "What was checked" }).innerText()).toMatch(
+      /client operations\. Random faults were drawn from: [^]*expectations held:\s+\w/,
+    );
+    expect(await page.getByRole("list", { name: "Saved hunts" }).innerText()).toMatch(/\d{4}, \d\d:\d\d/);
+    await button("Hunt").waitFor();
+    await expect.poll(() => reached.count()).toBe(1);
   });
 });
