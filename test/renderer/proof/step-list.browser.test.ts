@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import axe from "axe-core";
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
 import { writeReportFile } from "../../../main/transfer/report-file.ts";
 import type { ProofFigure } from "../../../shared/explain/figure/types.ts";
 import type { StepList } from "../../../shared/explain/steps/types.ts";
@@ -15,7 +15,17 @@ import { violationsIn } from "../shell/axe.ts";
 import { generateList, hostile } from "./lists.ts";
 
 let browser: BorrowedBrowser;
-beforeAll(async () => void (browser = await borrowBrowser()));
+/** Each test loads its report into this tab. */
+let tab: Page;
+const complaints: string[] = [];
+
+beforeAll(async () => {
+  browser = await borrowBrowser();
+  tab = await browser.newPage({ offline: true });
+  tab.setDefaultTimeout(60_000);
+  tab.on("pageerror", (error) => complaints.push(String(error)));
+});
+afterEach(() => expect(complaints.splice(0)).toEqual([]));
 afterAll(() => browser.close());
 
 function reportOf(list: StepList, figure?: ProofFigure): ReportPage {
@@ -46,18 +56,12 @@ function reportOf(list: StepList, figure?: ProofFigure): ReportPage {
 async function open(list: StepList, width = 1240, figure?: ProofFigure): Promise<Page> {
   const path = join(temporaryDir(), "report.html");
   writeReportFile(path, reportOf(list, figure), rendererDir);
-  const page = await browser.newPage({ viewport: { width, height: 900 }, offline: true });
-  const complaints: string[] = [];
-  page.on("pageerror", (error) => complaints.push(String(error)));
-  onTestFinished(async () => {
-    await page.close();
-    expect(complaints).toEqual([]);
-  });
-  page.setDefaultTimeout(60_000);
-  await page.goto(pathToFileURL(path).href);
-  await page.getByText("step-0-").waitFor();
-  await page.evaluate("document.fonts.ready");
-  return page;
+  await tab.mouse.move(0, 0);
+  await tab.setViewportSize({ width, height: 900 });
+  await tab.goto(pathToFileURL(path).href);
+  await tab.getByText("step-0-").waitFor();
+  await tab.evaluate("document.fonts.ready");
+  return tab;
 }
 
 const stepsIn = (page: Page) => page.locator("li[data-kind]");

@@ -4,6 +4,7 @@ import { stampsOf, stampText } from "../../../shared/pictures/sketch/clocks.ts";
 import { exerciseOf } from "../../../shared/pictures/sketch/exercise.ts";
 import { parseSketch } from "../../../shared/pictures/sketch/parse.ts";
 import { sketchDeck } from "../../../shared/pictures/slides/sketch/deck.ts";
+import { sharedSetup } from "../../shared-setup.ts";
 import { RealWindow } from "../shell/real-window.ts";
 import { crossing, SketchPlace } from "./place.ts";
 
@@ -22,8 +23,10 @@ const isPlace = (name: string) => /\/place-[\w-]+\.js$/.test(name);
 const sentence = () => diagram().getByRole("status").textContent();
 const written = async () => (await lines()).filter((line) => line !== "");
 
+const open = () => real.open({ width: 1440, height: 640 });
+const openPlace = () => open().then(() => place.enter());
+
 beforeAll(() => real.start());
-beforeEach(() => real.open({ width: 1440, height: 640 }));
 afterAll(() => real.end());
 afterEach(() => {
   expect(real.complaints.splice(0)).toEqual([]);
@@ -31,6 +34,7 @@ afterEach(() => {
 
 describe("from an empty editor to a PDF", () => {
   it("loads the editor only now, and takes fewer keys than a slow typist presses in two minutes", async () => {
+    await open();
     const loaded = () =>
       real.page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
     expect((await loaded()).some(isPlace)).toBe(false);
@@ -64,7 +68,7 @@ describe("from an empty editor to a PDF", () => {
 });
 
 describe("the editor", () => {
-  beforeEach(() => place.enter());
+  beforeEach(openPlace);
 
   it("takes the window's keys as text, completes names by Tab only, and keeps the text over a reload", async () => {
     await place.paste("Alice -> Bob: hello ...\n");
@@ -113,7 +117,12 @@ describe("the editor", () => {
 });
 
 describe("the picture", () => {
-  beforeEach(() => place.enter());
+  const shown = sharedSetup(openPlace, () => undefined);
+  beforeEach(async () => {
+    await editor().press("ControlOrMeta+A");
+    await press("Delete");
+    await button("Draw on three lanes").waitFor();
+  });
 
   it("shows cones and relations by pointer and by keys, and ties events to their lines", async () => {
     await place.paste(crossing);
@@ -163,16 +172,6 @@ describe("the picture", () => {
     ]);
   });
 
-  it("is saved with its selection, and as an exam and its solution", async () => {
-    await place.paste(crossing);
-    await event("receive(m1)").click();
-    const tikzOf = async (entry: string) =>
-      (await place.saved(() => fromMenu("Export", entry, "TikZ"))).bytes.toString();
-    expect(await tikzOf("Only this picture")).toMatch(/2,3,3[^]*future/);
-    expect(await tikzOf("Exam")).not.toMatch(/2,3,3|future|concurrent/);
-    expect(await tikzOf("Solution")).toContain("e and a are concurrent");
-  });
-
   it("scrolls a long sketch to the cursor's event, with every clock and the lanes' names", async () => {
     const names = ["P", "Q", "R"];
     const text = Array.from({ length: 30 }, (_, at) => `${names[at % 3]} -> ${names[(at + 1) % 3]}: m${at}`);
@@ -186,7 +185,20 @@ describe("the picture", () => {
     expect((await event("send(m0)").boundingBox())!.x).toBeLessThan(0);
   });
 
+  it("is saved with its selection, and as an exam and its solution", async () => {
+    // The message about a saved file would cover the lanes.
+    shown.spoil();
+    await place.paste(crossing);
+    await event("receive(m1)").click();
+    const tikzOf = async (entry: string) =>
+      (await place.saved(() => fromMenu("Export", entry, "TikZ"))).bytes.toString();
+    expect(await tikzOf("Only this picture")).toMatch(/2,3,3[^]*future/);
+    expect(await tikzOf("Exam")).not.toMatch(/2,3,3|future|concurrent/);
+    expect(await tikzOf("Solution")).toContain("e and a are concurrent");
+  });
+
   it("is presented, and exported through the lab without a recording left behind", async () => {
+    shown.spoil();
     await place.paste(crossing);
     await press("ControlOrMeta+Enter");
     await real.page.locator('[data-kind="scene"]').waitFor();
@@ -207,7 +219,7 @@ describe("the picture", () => {
 
 describe("an exercise", () => {
   it("comes from a seed, marks each answer, shows its solution, and leaves the sketch alone", async () => {
-    await place.enter();
+    await openPlace();
     await place.paste("P: mine");
     await button("Make an exercise").click();
     await real.page.getByLabel("Seed").fill("42");

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import react from "@vitejs/plugin-react";
 import type { BrowserContext, BrowserContextOptions, Page } from "playwright-core";
 import { build, preview, type PreviewServer } from "vite";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { layoutLanes } from "../../../renderer/timeline/lanes/layout.ts";
 import { borrowBrowser, type BorrowedBrowser } from "../../shared-browser.ts";
 import type { Harness } from "./harness.tsx";
@@ -139,51 +139,6 @@ describe("the diagram in a browser", () => {
       expect(seen.colours).toBeGreaterThan(100);
       await page.close();
     }
-  });
-
-  it("selects what is clicked, goes to its cause on a double click, and lets go on empty ground", async () => {
-    const page = await open("session=story");
-    const { id, node, send } = await centred(page);
-    const { laneY, middle, box } = await placesOf(page);
-    await page.evaluate(() => window.harness.select(null));
-    await expect.poll(() => selected(page)).toBeNull();
-    await page.mouse.click(middle, laneY(node));
-    await expect.poll(() => selected(page)).toBe(id);
-    await expect.poll(() => page.locator("[aria-live]").textContent()).toContain("received REPLICATE");
-    await page.mouse.dblclick(middle, laneY(node));
-    await expect.poll(() => selected(page)).toBe(send);
-    await idle(page);
-    await page.mouse.click(box.x + box.width - 20, box.y + box.height - 4);
-    await expect.poll(() => selected(page)).toBeNull();
-    await page.close();
-  });
-
-  it("selects a node by its name and tells whoever asks for a menu what lies there", async () => {
-    const page = await open("session=story");
-    const { id, node } = await centred(page);
-    const { laneY, middle, box, left } = await placesOf(page);
-    await page.mouse.click(box.x + 30, laneY("node-2"));
-    await expect.poll(() => selectionOf(page)).toEqual({ kind: "node", node: "node-2" });
-    await page.mouse.click(middle, laneY(node), { button: "right" });
-    await page.mouse.click(box.x + 30, laneY("node-3"), { button: "right" });
-    await page.mouse.click(left + 5, laneY("node-1") + 25, { button: "right" });
-    await expect
-      .poll(() => page.evaluate(() => window.harness.menus))
-      .toMatchObject([{ kind: "event", id }, { kind: "node", node: "node-3" }, { kind: "time" }]);
-    await page.close();
-  });
-
-  it("shows the counted clock and the node’s own where the pointer rests", async () => {
-    const page = await open("session=story");
-    const { node } = await centred(page);
-    const { laneY, middle, left } = await placesOf(page);
-    await page.mouse.move(middle, laneY(node));
-    const tooltip = page.locator("[role=tooltip]");
-    await tooltip.waitFor();
-    await expect.poll(() => tooltip.textContent()).toMatch(/received REPLICATE.*clock.*node's clock/s);
-    await page.mouse.move(left + 3, laneY("node-1") + 30);
-    await tooltip.waitFor({ state: "detached" });
-    await page.close();
   });
 
   it("leaves no ring behind when the view moves under a resting pointer", async () => {
@@ -418,9 +373,63 @@ describe("the diagram in a browser", () => {
     await expect.poll(() => selected(page)).toBe(id);
     await page.close();
   });
+});
+
+describe("the selection and the pointer", () => {
+  let page: Page;
+  beforeAll(async () => {
+    page = await open("session=story");
+    return () => page.close();
+  });
+  beforeEach(async () => {
+    await page.mouse.move(0, 0);
+    await page.evaluate(() => window.harness.select(null));
+    await expect.poll(() => selectionOf(page)).toBeNull();
+    await page.locator("[role=tooltip]").waitFor({ state: "detached" });
+    await idle(page);
+    expect(await overlayInk(page)).toBe(0);
+  });
+
+  it("selects what is clicked, goes to its cause on a double click, and lets go on empty ground", async () => {
+    const { id, node, send } = await centred(page);
+    const { laneY, middle, box } = await placesOf(page);
+    await page.evaluate(() => window.harness.select(null));
+    await expect.poll(() => selected(page)).toBeNull();
+    await page.mouse.click(middle, laneY(node));
+    await expect.poll(() => selected(page)).toBe(id);
+    await expect.poll(() => page.locator("[aria-live]").textContent()).toContain("received REPLICATE");
+    await page.mouse.dblclick(middle, laneY(node));
+    await expect.poll(() => selected(page)).toBe(send);
+    await idle(page);
+    await page.mouse.click(box.x + box.width - 20, box.y + box.height - 4);
+    await expect.poll(() => selected(page)).toBeNull();
+  });
+
+  it("selects a node by its name and tells whoever asks for a menu what lies there", async () => {
+    const { id, node } = await centred(page);
+    const { laneY, middle, box, left } = await placesOf(page);
+    await page.mouse.click(box.x + 30, laneY("node-2"));
+    await expect.poll(() => selectionOf(page)).toEqual({ kind: "node", node: "node-2" });
+    await page.mouse.click(middle, laneY(node), { button: "right" });
+    await page.mouse.click(box.x + 30, laneY("node-3"), { button: "right" });
+    await page.mouse.click(left + 5, laneY("node-1") + 25, { button: "right" });
+    await expect
+      .poll(() => page.evaluate(() => window.harness.menus))
+      .toMatchObject([{ kind: "event", id }, { kind: "node", node: "node-3" }, { kind: "time" }]);
+  });
+
+  it("shows the counted clock and the node’s own where the pointer rests", async () => {
+    const { node } = await centred(page);
+    const { laneY, middle, left } = await placesOf(page);
+    await page.mouse.move(middle, laneY(node));
+    const tooltip = page.locator("[role=tooltip]");
+    await tooltip.waitFor();
+    await expect.poll(() => tooltip.textContent()).toMatch(/received REPLICATE.*clock.*node's clock/s);
+    await page.mouse.move(left + 3, laneY("node-1") + 30);
+    await tooltip.waitFor({ state: "detached" });
+  });
 
   it("shows the selected event even when the filter hides its kind", async () => {
-    const page = await open("session=story");
     await page.evaluate(() => {
       const { eventLog, select, timeline } = window.harness;
       const ping = eventLog.all.find((each) => each.op === "membership" && each.type === "local")!;
@@ -430,11 +439,9 @@ describe("the diagram in a browser", () => {
     await page.waitForFunction(() => window.harness.selection !== null);
     await idle(page);
     await expect.poll(() => overlayInk(page)).toBeGreaterThan(100);
-    await page.close();
   });
 
   it("explains the selected event beside it", async () => {
-    const page = await open("session=story");
     const { send } = await centred(page);
     const inspector = page.getByRole("article", { name: "Selected event" });
     for (const part of [
@@ -452,7 +459,6 @@ describe("the diagram in a browser", () => {
       .first()
       .click();
     await expect.poll(() => selected(page)).toBe(send);
-    await page.close();
   });
 });
 
