@@ -4,6 +4,7 @@
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
+import { Agent } from "node:http";
 import type { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -14,6 +15,7 @@ import { encodeFrame, FrameDecoder } from "../../../main/worker/peers/frames.ts"
 import type { TraceEvent } from "../../../shared/events/event.ts";
 import { workerEntry } from "../../entries.ts";
 import { eventually as untilPassing } from "../../eventually.ts";
+import { exchange } from "./exchange.ts";
 
 /** For tests of anything but failure detection: however long the machine stands still, nobody is convicted. */
 export const patient = '--membership={"suspicionMult":1000}';
@@ -72,6 +74,8 @@ export class TestNode {
   stderr = "";
   #fences = 0;
   readonly #isTls: boolean;
+  /** It closes an idle connection long before the node would. */
+  readonly #agent = new Agent({ keepAlive: true, timeout: 30_000 });
 
   constructor(id: string, port: number, dataDir: string, settings: NodeSettings) {
     this.id = id;
@@ -89,7 +93,8 @@ export class TestNode {
       [...words, settings.entry ?? workerEntry, ...flags, ...patience, ...control, ...(settings.flags ?? [])],
       {
         stdio: ["ignore", "pipe", "pipe", settings.control ? "pipe" : "ignore"],
-        env: { ...process.env, ...settings.env },
+        // A node needs none of the machine's own certificates, and would read them at each start.
+        env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined, ...settings.env },
       },
     );
     this.process.stdout!.on("data", (chunk) => (this.stdout += String(chunk)));
@@ -166,19 +171,11 @@ export class TestNode {
     body?: unknown,
     headers: Record<string, string> = {},
   ): Promise<Answer> {
-    const response = await fetch(`${this.url}${path}`, {
-      method,
-      headers,
-      ...(body === undefined ? {} : { body: typeof body === "string" ? body : JSON.stringify(body) }),
-      signal: AbortSignal.timeout(60_000),
-    });
-    const text = await response.text();
-    const isJson = response.headers.get("content-type")?.startsWith("application/json");
-    return {
-      status: response.status,
-      headers: response.headers,
-      body: (isJson ? JSON.parse(text) : { text }) as Answer["body"],
-    };
+    const content = typeof body === "string" || body === undefined ? body : JSON.stringify(body);
+    const url = new URL(`${this.url}${path}`);
+    const { text, ...head } = await exchange(url, { method, headers, body: content }, this.#agent);
+    const isJson = head.headers.get("content-type")?.startsWith("application/json");
+    return { ...head, body: (isJson ? JSON.parse(text) : { text }) as Answer["body"] };
   }
 
   put(key: string, value: string, context?: Record<string, number>, query = ""): Promise<Answer> {
