@@ -34,6 +34,7 @@ interface Key {
 const base = 4;
 /** With more, the sum would not be a safe integer. */
 const additionsMax = 25;
+const counterKeys = 12;
 const requestsAtOnce = 16;
 /** Between two steps of a client in the background. It leaves the processor to the nodes that start. */
 const pauseMs = 40;
@@ -60,7 +61,7 @@ export class Clients {
   readonly #nodes: () => readonly TestNode[];
   readonly #keys: Key[] = [];
   /** The keys that go through their cycles. */
-  readonly #active: readonly Key[];
+  #active: readonly Key[];
   #reads = 0;
 
   /** `nodes` gives the members, also those that are down. */
@@ -68,7 +69,7 @@ export class Clients {
     this.#nodes = nodes;
     this.#active = [
       ...this.#newKeys("siblings", 42),
-      ...this.#newKeys("counter", 12),
+      ...this.#newKeys("counter", counterKeys),
       ...this.#newKeys("strong", hasStrongKeys ? 3 : 0),
     ];
   }
@@ -76,6 +77,14 @@ export class Clients {
   /** Takes the next step of each key, and repeats it until it is acknowledged. */
   round(): Promise<void> {
     return forEach(this.#active, (key) => this.#advance(key, this.#running(key.number)));
+  }
+
+  /** A counter takes only so many additions. This puts new ones in the place of the old, and takes two steps of each. */
+  async renewCounters(): Promise<void> {
+    const counters = this.#newKeys("counter", counterKeys);
+    this.#active = [...this.#active.filter(({ type }) => type !== "counter"), ...counters];
+    for (let step = 0; step < 2; step++)
+      await forEach(counters, (key) => this.#advance(key, this.#running(key.number)));
   }
 
   /** Uses some of the keys while `action` runs, also through nodes that are not ready. Then does a round. */

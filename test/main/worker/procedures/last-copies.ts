@@ -139,7 +139,7 @@ export const lastCopies = {
     async run(operator, id) {
       const keys = await operator.clients.create(20);
       await operator.stop(...operator.members);
-      const backup = await operator.backUp(id);
+      const backup = operator.backUp(id);
       await restartWith(operator, operator.members, releaseWithCleanup);
       await operator.purge(keys);
       await restartWith(operator, operator.members);

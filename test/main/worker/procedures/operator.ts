@@ -4,6 +4,7 @@ import { globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect } from "vitest";
+import { inProcess } from "../../../command/in-process.ts";
 import { cliEntry, workerEntry } from "../../../entries.ts";
 import { eventually, freePort, patient, TestCluster, type TestNode } from "../cluster.ts";
 import { unpackRelease } from "../old/release.ts";
@@ -196,9 +197,10 @@ export class Operator {
   }
 
   /** Backs up a stopped node, and returns the file. */
-  async backUp(id: string): Promise<string> {
+  backUp(id: string): string {
     const file = this.newBackupPath();
-    await lightcone("snapshot", this.node(id).dataDir, `--out=${file}`);
+    const { status, stderr } = inProcess(["snapshot", this.node(id).dataDir, `--out=${file}`]);
+    expect(status, stderr).toBe(0);
     return file;
   }
 

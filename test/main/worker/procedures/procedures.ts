@@ -51,7 +51,7 @@ export async function backUp(
   ids: readonly string[],
 ): Promise<(id: string) => Promise<void>> {
   await operator.stop(...ids);
-  const files = await Promise.all(ids.map((id) => operator.backUp(id)));
+  const files = ids.map((id) => operator.backUp(id));
   await operator.start(ids);
   return (id) => operator.restore(id, files[ids.indexOf(id)]!);
 }
