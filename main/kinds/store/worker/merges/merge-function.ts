@@ -39,6 +39,7 @@ interface Call {
 
 export class MergeFunction {
   readonly #setup: SandboxSetup;
+  readonly #sandboxEntry: string;
   readonly #waiting: Call[] = [];
   #sandbox: ChildProcess | null = null;
   #isReady = false;
@@ -51,7 +52,7 @@ export class MergeFunction {
   /** Settles the promise of the first start. */
   #started: { resolve(): void; reject(error: Error): void } | null = null;
 
-  private constructor(path: string) {
+  private constructor(path: string, sandboxEntry: string) {
     let source: string;
     try {
       source = readText(path, { bytesMax: sourceBytesMax });
@@ -59,11 +60,12 @@ export class MergeFunction {
       throw new MergeFileError(`The merge function ${(error as Error).message}`);
     }
     this.#setup = { source, file: basename(path), callMs };
+    this.#sandboxEntry = sandboxEntry;
   }
 
   /** Throws MergeFileError when the file has no function that can be called. */
-  static async load(path: string): Promise<MergeFunction> {
-    const loaded = new MergeFunction(path);
+  static async load(path: string, sandboxEntry = entry()): Promise<MergeFunction> {
+    const loaded = new MergeFunction(path, sandboxEntry);
     await new Promise<void>((resolve, reject) => {
       loaded.#started = { resolve, reject };
       loaded.#startSandbox();
@@ -107,7 +109,7 @@ export class MergeFunction {
   }
 
   #startSandbox(): void {
-    const path = entry();
+    const path = this.#sandboxEntry;
     const sandbox = fork(path, {
       execArgv: [`--max-old-space-size=${heapMb}`, ...confinement(path)],
       env: sandboxEnv,

@@ -2,6 +2,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { workerEntry } from "../../../../../entries.ts";
+
+/** The sandbox as it is built. From its source, each start takes several times as long. */
+export const sandboxEntry = join(workerEntry, "..", "merge-sandbox.js");
 
 export class Files {
   readonly #folder = mkdtempSync(join(tmpdir(), "lightcone-merges-"));

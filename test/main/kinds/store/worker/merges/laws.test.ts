@@ -1,13 +1,13 @@
 import { afterAll, describe, expect, it } from "vitest";
 import { checkLaws } from "../../../../../../main/kinds/store/worker/merges/laws.ts";
 import { MergeFunction } from "../../../../../../main/kinds/store/worker/merges/merge-function.ts";
-import { Files, union } from "./files.ts";
+import { Files, sandboxEntry, union } from "./files.ts";
 
 const files = new Files();
 afterAll(() => files.remove());
 
 async function verdictOf(text: string) {
-  const loaded = await MergeFunction.load(files.file(text));
+  const loaded = await MergeFunction.load(files.file(text), sandboxEntry);
   try {
     return await checkLaws(loaded);
   } finally {

@@ -8,13 +8,13 @@ import {
   MergeFunction,
 } from "../../../../../../main/kinds/store/worker/merges/merge-function.ts";
 import { skipped } from "../../../../../skipped.ts";
-import { Files, union } from "./files.ts";
+import { Files, sandboxEntry, union } from "./files.ts";
 
 const files = new Files();
 const open: MergeFunction[] = [];
 
 async function load(text: string | Buffer): Promise<MergeFunction> {
-  const loaded = await MergeFunction.load(files.file(text));
+  const loaded = await MergeFunction.load(files.file(text), sandboxEntry);
   open.push(loaded);
   return loaded;
 }
