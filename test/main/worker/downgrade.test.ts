@@ -9,7 +9,7 @@ import { readLog } from "../../../main/kinds/store/library/log.ts";
 import { replay } from "../../../main/kinds/store/library/runtime.ts";
 import { markUnconfirmed } from "../../../main/storage/start-marks.ts";
 import { inProcess } from "../../command/in-process.ts";
-import { clusterCommand } from "../kinds/store/cli/cluster-command.ts";
+import { clusterCommandInProcess } from "../kinds/store/cli/cluster-command.ts";
 import { Subscriber } from "../kinds/store/worker/subscriber.ts";
 import { freePort, patient, TestCluster, type TestNode } from "./cluster.ts";
 import { releaseWithCleanup, releaseWithoutCleanup, unpackRelease } from "./old/release.ts";
@@ -61,7 +61,7 @@ describe.each(["sqlite", "file"])("with a log and snapshots of kind %s", (kind) 
     });
     await second.untilReady();
     await cluster.allAlive([first, second]);
-    expect((await clusterCommand(first, "cleanup")).stdout).toMatch(/^node-1 has cleaned up \d+ keys\./);
+    expect(clusterCommandInProcess(first, "cleanup").stdout).toMatch(/^node-1 has cleaned up \d+ keys\./);
     const keys = await keysAt(first);
     expect(keys).not.toHaveLength(0);
     if (old !== undefined) await first.request("POST", "/api/v1/snapshot");

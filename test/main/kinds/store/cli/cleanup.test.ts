@@ -13,7 +13,7 @@ import {
 import { fill, metric, withHeap } from "../../../worker/limits/filling.ts";
 import { releaseWithoutCleanup, unpackRelease } from "../../../worker/old/release.ts";
 import { Subscriber } from "../worker/subscriber.ts";
-import { clusterCommand } from "./cluster-command.ts";
+import { clusterCommand, clusterCommandInProcess } from "./cluster-command.ts";
 
 let cluster: TestCluster;
 beforeEach(() => void (cluster = new TestCluster()));
@@ -96,8 +96,8 @@ it("drops nothing that a node of 0.6.0 owns, until the cluster is upgraded node 
     expect([await keysAt(nodes[0]!), await keysAt(nodes[1]!)].map(({ length }) => length)).toEqual([61, 61]);
     expect((await node.signal("SIGTERM")).code).toBe(0);
     nodes[index] = await cluster.restart(node, { flags });
-    expect((await clusterCommand(nodes[0]!, "status", "--wait=1m")).code).toBe(0);
-    const { code, stdout } = await clusterCommand(nodes[0]!, "cleanup");
+    expect(clusterCommandInProcess(nodes[0]!, "status", "--wait=1m").code).toBe(0);
+    const { code, stdout } = clusterCommandInProcess(nodes[0]!, "cleanup");
     expect([code, stdout.includes("node-3 runs an earlier version")], stdout).toEqual(
       index < 2 ? [1, true] : [0, false],
     );
@@ -113,7 +113,7 @@ it("makes room on a full node, which status does not call healthy, and tells sub
   await first.untilReady();
   const written = await fill(first, "x".repeat(200_000));
   const second = await join("node-2", first, settings);
-  const status = await clusterCommand(second, "status", "--wait=1m", "--json");
+  const status = clusterCommandInProcess(second, "status", "--wait=1m", "--json");
   const { healthy, problems, members } = JSON.parse(status.stdout);
   expect([status.code, healthy, (await first.request("GET", "/readyz")).status]).toEqual([0, false, 200]);
   const { message } = (await first.put("more", "x")).body["error"] as { message: string };
@@ -127,7 +127,7 @@ it("makes room on a full node, which status does not call healthy, and tells sub
   const subscriber = new Subscriber(first.address, "?module=kv&table=keys&after=now");
   await subscriber.until("subscribed");
   const moved = await keysAt(second);
-  expect(await clusterCommand(second, "cleanup", "node-1")).toMatchObject({
+  expect(clusterCommandInProcess(second, "cleanup", "node-1")).toMatchObject({
     code: 0,
     stdout: `node-1 has cleaned up ${moved.length} keys.\n`,
   });
@@ -145,7 +145,7 @@ it("makes room on a full node, which status does not call healthy, and tells sub
     parts: { live, awaiting_cleanup: 0 },
   });
   expect(await misplaced([again, second], written, 1)).toEqual([]);
-  expect((await clusterCommand(again, "status", "--wait=1m")).stdout).toContain("The cluster is healthy.");
+  expect(clusterCommandInProcess(again, "status", "--wait=1m").stdout).toContain("The cluster is healthy.");
   expect((await again.put("more", "x")).status).toBe(200);
 });
 
@@ -155,16 +155,16 @@ it("keeps the keys of a dead owner and says so, and --auto-cleanup drops them wh
   await first.untilReady();
   await Promise.all(keys.map((key) => first.put(key, key)));
   const second = await join("node-2", first, settings);
-  await clusterCommand(first, "status", "--wait=1m");
+  clusterCommandInProcess(first, "status", "--wait=1m");
   await second.signal("SIGKILL");
   await eventually("node-2 to be dead", async () => (await first.beliefs())["node-2"] === "dead");
-  expect(await clusterCommand(first, "cleanup")).toMatchObject({
+  expect(clusterCommandInProcess(first, "cleanup")).toMatchObject({
     code: 1,
     stdout: expect.stringMatching(
       /^node-1 has cleaned up 0 keys, and keeps \d+ .*\nnode-2 was left out.\nnode-2 is dead: .*\n$/,
     ),
   });
-  expect(await clusterCommand(first, "cleanup", "node-9")).toMatchObject({
+  expect(clusterCommandInProcess(first, "cleanup", "node-9")).toMatchObject({
     code: 1,
     stderr: "node-1 knows no member node-9. Its members are node-1 and node-2.\n",
   });
@@ -206,12 +206,12 @@ it("keeps the keys of an owner with --log memory, and says which copies it leave
   await first.untilReady();
   await Promise.all(keys.map((key) => first.put(key, key)));
   const second = await join("node-2", first, { flags: [...flags, "--log=memory"] });
-  await clusterCommand(first, "status", "--wait=1m");
+  clusterCommandInProcess(first, "status", "--wait=1m");
   const [written, read] = keys.filter((key) => ownersAmong([first, second], key, 1).includes("node-1"));
   await first.put(written!, "v", undefined, "?n=2&w=2");
   await second.get(read!, "?n=2&r=2");
   await expect.poll(() => keysAt(second)).toContain(read);
-  expect(await clusterCommand(first, "cleanup")).toMatchObject({
+  expect(clusterCommandInProcess(first, "cleanup")).toMatchObject({
     code: 1,
     stdout: expect.stringMatching(
       /\nnode-2 has cleaned up 1 key\. It keeps 1 key of other nodes, because .*\nnode-2 has no durable log/,

@@ -1,4 +1,5 @@
 import { execFile } from "node:child_process";
+import { inProcess } from "../../../../command/in-process.ts";
 import { cliEntry } from "../../../../entries.ts";
 import type { TestNode } from "../../../worker/cluster.ts";
 
@@ -10,3 +11,11 @@ export const clusterCommand = ({ port }: Pick<TestNode, "port">, ...args: string
       resolve({ code: Number(error?.code ?? 0), stdout, stderr }),
     );
   });
+
+/** The same without a new process. The test stands still meanwhile, so it is not for one with clients in the background. */
+export function clusterCommandInProcess({ port }: Pick<TestNode, "port">, ...args: string[]) {
+  const { status, stdout, stderr } = inProcess(["cluster", ...args], {
+    env: { LIGHTCONE_PORT: String(port) },
+  });
+  return { code: status, stdout, stderr };
+}

@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { afterAll, beforeEach, describe, expect, it } from "vitest";
 import type { RestoreProgress, SnapshotSummary } from "../../../../../../shared/contract/snapshots.ts";
 import { createRandom } from "../../../../../../shared/random.ts";
+import { inProcess } from "../../../../../command/in-process.ts";
 import { cliEntry } from "../../../../../entries.ts";
 import { type Answer, eventually, patient, TestCluster, type TestNode } from "../../../../worker/cluster.ts";
 
@@ -33,7 +34,14 @@ const errorOf = ({ status, body }: Answer): string =>
 const add = (name: string): Promise<Answer> =>
   nodes[1].request("POST", "/api/v1/call/counter/add?consistency=strong", { name });
 
-function command(node: TestNode, ...words: string[]): Promise<string> {
+/** Returns the exit code and all that the command has printed. */
+function command(node: TestNode, ...words: string[]): string {
+  const { status, stdout, stderr } = inProcess(["cluster-snapshot", ...words, "--url", node.address]);
+  return `${status} ${stdout}${stderr}`;
+}
+
+/** The same in a real process, while the test goes on. */
+function startCommand(node: TestNode, ...words: string[]): Promise<string> {
   return new Promise((resolve) =>
     execFile(
       process.execPath,
@@ -182,7 +190,7 @@ describe("a cluster snapshot", () => {
   });
 });
 
-const collect = async () => expect(await command(nodes[1], "collect", "1", "--out", backup)).toMatch(/^0 /);
+const collect = () => expect(command(nodes[1], "collect", "1", "--out", backup)).toMatch(/^0 /);
 
 describe("lightcone cluster-snapshot", () => {
   it.skipIf(process.platform === "win32").for(["SIGINT", "SIGTERM"] as const)(
@@ -211,11 +219,9 @@ describe("lightcone cluster-snapshot", () => {
   );
 
   it("collects all parts, and restores them into a cluster of another size with other groups", async () => {
-    await collect();
+    expect(await startCommand(nodes[1], "collect", "1", "--out", backup)).toMatch(/^0 /);
     const single = await cluster.start("single", { flags: [...alone, settings({})] });
-    expect(await command(single, "restore", backup)).toContain(
-      `0 Snapshot ${id} is restored, with 11 changes.`,
-    );
+    expect(command(single, "restore", backup)).toContain(`0 Snapshot ${id} is restored, with 11 changes.`);
     expect(await read(single)).toEqual(atFirst);
     const restored = await versionAt(single);
     expect(restored).toBeGreaterThan(await versionAt(nodes[0]));
@@ -224,17 +230,17 @@ describe("lightcone cluster-snapshot", () => {
       if: { version: restored },
     });
     expect(swapped.body["version"]).toBeGreaterThan(restored);
-    expect(await command(single, "list")).toContain(`before restoring ${id}`);
+    expect(command(single, "list")).toContain(`before restoring ${id}`);
     expect(errorOf(await ask("GET", "/verify?id=1", single))).toContain("Several snapshots have the epoch 1");
   });
 
   it("restores into a larger cluster that goes on serving its clients", async ({ onTestFinished }) => {
-    await collect();
+    collect();
     const larger = new TestCluster();
     onTestFinished(() => larger.end());
     const four = await larger.startMany(4, { flags });
     const restore = { said: "" };
-    void command(four[0]!, "restore", backup).then((said) => (restore.said = said));
+    void startCommand(four[0]!, "restore", backup).then((said) => (restore.said = said));
     while (restore.said === "") {
       for (const key of ["busy", "s:busy"]) expect((await four[1]!.put(key, "1")).status).toBe(200);
     }
@@ -243,9 +249,9 @@ describe("lightcone cluster-snapshot", () => {
   });
 
   it("refuses a manifest that no longer lists a part, and an upload of other bytes", async () => {
-    await collect();
+    collect();
     const single = await cluster.start("uploaded", { flags: [...alone, settings({})] });
-    expect(await command(single, "restore", backup)).toMatch(/^0 /);
+    expect(command(single, "restore", backup)).toMatch(/^0 /);
     const copy = join(cluster.root, "altered");
     cpSync(backup, copy, { recursive: true });
     const manifest = JSON.parse(readFileSync(join(copy, "manifest.json"), "utf8")) as { parts: unknown[] };
@@ -253,7 +259,7 @@ describe("lightcone cluster-snapshot", () => {
       join(copy, "manifest.json"),
       JSON.stringify({ ...manifest, parts: manifest.parts.slice(1) }),
     );
-    expect(await command(single, "restore", copy)).toMatch(/^1 The manifest of .* was altered/);
+    expect(command(single, "restore", copy)).toMatch(/^1 The manifest of .* was altered/);
     const upload = await single.request(
       "PUT",
       `/api/v1/cluster-snapshots/part?id=${id}&node=node-1`,
@@ -263,13 +269,11 @@ describe("lightcone cluster-snapshot", () => {
   });
 
   it("changes nothing when a conflict strategy cannot hold the values", async () => {
-    await collect();
+    collect();
     const node = await cluster.start("other", {
       flags: [...alone, settings({ conflicts: { "": "last-write-wins" } })],
     });
-    expect(await command(node, "restore", backup)).toMatch(
-      /^1 The key "both" .* 2 siblings.* Nothing was changed/,
-    );
+    expect(command(node, "restore", backup)).toMatch(/^1 The key "both" .* 2 siblings.* Nothing was changed/);
     expect((await node.get("plain")).body["values"]).toEqual([]);
   });
 });
