@@ -140,21 +140,16 @@ describe("link faults", () => {
     await expect.poll(counts).toEqual(new Set([2]));
     expect((await two.get("k")).body).toMatchObject({ values: ["v"] });
   });
-
-  it("a message to a node that is gone is lost as unreachable", async () => {
-    const [one, two] = (await cluster.startMany(2, { control: true })) as [TestNode, TestNode];
-    await two.signal("SIGKILL");
-    const lost = await eventually("the loss", () =>
-      one.events.find(({ type, detail }) => type === "lost" && detail?.["reason"] === "unreachable"),
-    );
-    expect(lost.peer).toBe("node-2");
-  });
 });
 
 describe("a message for one node", () => {
-  it("is never given to another that has taken its address", async () => {
+  it("is lost as unreachable when that is gone, and never given to another that has taken its address", async () => {
     const [one, two] = (await cluster.startMany(2, { control: true })) as [TestNode, TestNode];
     await two.signal("SIGKILL");
+    const unreachable = await eventually("the loss", () =>
+      one.events.find(({ type, detail }) => type === "lost" && detail?.["reason"] === "unreachable"),
+    );
+    expect(unreachable.peer).toBe("node-2");
     await eventually("node-2 to be dead", async () => (await one.beliefs())["node-2"] === "dead");
     const other = await cluster.spawn("node-5", two.port, { control: true }).ready();
     const lost = () => one.events.filter(({ type, peer }) => type === "lost" && peer === "node-2").length;

@@ -1,5 +1,6 @@
 /** Whole nodes, as a person meets them with curl and kill. */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { sharedSetup } from "../../shared-setup.ts";
 import { eventually, freePort, patient, TestCluster, type TestNode } from "./cluster.ts";
 
 let cluster: TestCluster;
@@ -23,13 +24,20 @@ const operationsOf = async (node: TestNode) => {
   return (body["event_log"] as { events: unknown[] }).events;
 };
 
-describe("three nodes", () => {
+describe("three healthy nodes", () => {
+  let shared: TestCluster;
+  let nodes: [TestNode, TestNode, TestNode];
+  const setup = sharedSetup(
+    async () => {
+      shared = new TestCluster();
+      nodes = (await shared.startMany(3, { flags: [patient] })) as typeof nodes;
+    },
+    () => shared.end(),
+  );
+
   it("join by a seed, take a write on one and answer a read on another", async () => {
-    const [one, two, three] = (await cluster.startMany(3, { flags: [patient] })) as [
-      TestNode,
-      TestNode,
-      TestNode,
-    ];
+    await setup.fresh();
+    const [one, two, three] = nodes;
     const written = await one.put("user:123", "John Doe");
     expect(written.status).toBe(200);
     expect(written.body).toMatchObject({
@@ -49,6 +57,30 @@ describe("three nodes", () => {
     expect((await one.get("user:123")).status).toBe(404);
   });
 
+  it("become four without a failed request, and the new one owns its share", async () => {
+    setup.spoil();
+    for (let index = 0; index < 50; index++) {
+      expect((await nodes[index % 3]!.put(`key-${index}`, String(index))).status).toBe(200);
+    }
+    const four = await shared.start("node-4", { flags: [`--seed-node=${nodes[1].address}`, patient] });
+    const statuses = new Set<number>();
+    await eventually("all four to see each other", async () => {
+      statuses.add((await nodes[0].put("during", "x")).status);
+      const views = await Promise.all([...nodes, four].map((node) => node.beliefs()));
+      return views.every((view) => Object.values(view).filter((status) => status === "alive").length === 4);
+    });
+    expect([...statuses]).toEqual([200]);
+    await eventually("keys to be handed over", async () => {
+      const { body } = await four.request("GET", "/api/v1/status");
+      return Number(body["keys"]) > 0;
+    });
+    for (let index = 0; index < 50; index++) {
+      expect((await four.get(`key-${index}`)).body).toMatchObject({ value: String(index) });
+    }
+  });
+});
+
+describe("three nodes", () => {
   it("see a killed one suspected, then dead, and back with its data and a clock that goes on", async () => {
     const [one, two, three] = (await cluster.startMany(3, { control: true })) as [
       TestNode,
@@ -117,28 +149,6 @@ describe("three nodes", () => {
     );
     expect(merged.body).toMatchObject({ conflict: false });
     expect((await one.get("cart")).body).toMatchObject({ values: ["milk, bread"], conflict: false });
-  });
-
-  it("become four without a failed request, and the new one owns its share", async () => {
-    const nodes = await cluster.startMany(3, { flags: [patient] });
-    for (let index = 0; index < 50; index++) {
-      expect((await nodes[index % 3]!.put(`key-${index}`, String(index))).status).toBe(200);
-    }
-    const four = await cluster.start("node-4", { flags: [`--seed-node=${nodes[1]!.address}`, patient] });
-    const statuses = new Set<number>();
-    await eventually("all four to see each other", async () => {
-      statuses.add((await nodes[0]!.put("during", "x")).status);
-      const views = await Promise.all([...nodes, four].map((node) => node.beliefs()));
-      return views.every((view) => Object.values(view).filter((status) => status === "alive").length === 4);
-    });
-    expect([...statuses]).toEqual([200]);
-    await eventually("keys to be handed over", async () => {
-      const { body } = await four.request("GET", "/api/v1/status");
-      return Number(body["keys"]) > 0;
-    });
-    for (let index = 0; index < 50; index++) {
-      expect((await four.get(`key-${index}`)).body).toMatchObject({ value: String(index) });
-    }
   });
 
   it("join on request, by POST /gossip/join", async () => {

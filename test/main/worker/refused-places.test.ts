@@ -1,7 +1,16 @@
 /** Places a node cannot use: one sentence on stderr, exit code 1, nothing changed on disk. */
 import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
@@ -21,12 +30,19 @@ afterEach(() => rmSync(dir, { recursive: true, force: true }));
 const written = new TestCluster();
 afterAll(() => written.end());
 
-/** A directory that a node has used, and left. */
-async function used(flags: readonly string[]): Promise<string> {
-  const node = written.spawn("node-1", 0, { flags: [...alone, ...flags] }, dir);
-  await node.ready();
-  await node.signal("SIGKILL");
-  return dir;
+/** By their flags, the directories that nodes have used and left. */
+const left = new Map<string, string>();
+
+/** Fills `dir` with what a node with these flags leaves. */
+async function used(flags: readonly string[]): Promise<void> {
+  const name = flags.join();
+  if (!left.has(name)) {
+    const dataDir = join(written.root, `used-${written.started.length}`);
+    const node = await written.spawn("node-1", 0, { flags: [...alone, ...flags] }, dataDir).ready();
+    await node.signal("SIGKILL");
+    left.set(name, dataDir);
+  }
+  cpSync(left.get(name)!, dir, { recursive: true });
 }
 
 /** In a mount namespace of its own, where these commands have changed what is mounted. */

@@ -1,10 +1,11 @@
 /** `lightcone cluster` against real nodes. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { guideText, sectionOf, shellLines } from "../../../../docs/guides/guide.ts";
 import { paste } from "../../../../docs/paste.ts";
 import { itRunsItsBlocks } from "../../../../docs/runs-its-blocks.ts";
+import { sharedSetup } from "../../../../shared-setup.ts";
 import { bearer, tokenOf, writeTokens } from "../../../worker/access/tokens.ts";
 import { metricOf } from "../../../worker/balanced-load.ts";
 import { eventually, freePort, TestCluster, type TestNode } from "../../../worker/cluster.ts";
@@ -15,13 +16,15 @@ const settings = { flags: ["--on-terminate=stay", "--shutdown-delay=0", "--n=2",
 const keys = Array.from({ length: 20 }, (_, index) => `key-${index}`);
 let one: TestNode, two: TestNode, three: TestNode;
 
-beforeEach(async () => {
-  cluster = new TestCluster();
-  [one, two, three] = (await cluster.startMany(3, settings)) as [TestNode, TestNode, TestNode];
-  await Promise.all([one, two, three].map((node) => node.untilReady()));
-  await Promise.all(keys.map((key) => one.put(key, key)));
-});
-afterEach(() => cluster.end());
+const setup = sharedSetup(
+  async () => {
+    cluster = new TestCluster();
+    [one, two, three] = (await cluster.startMany(3, settings)) as [TestNode, TestNode, TestNode];
+    await Promise.all([one, two, three].map((node) => node.untilReady()));
+    await Promise.all(keys.map((key) => one.put(key, key)));
+  },
+  () => cluster.end(),
+);
 
 const keysAt = async (node: TestNode) => (await node.request("GET", "/api/v1/status")).body["keys"];
 const statusOf = async (node: TestNode) => (await node.request("GET", "/api/v1/decommission")).body["status"];
@@ -42,6 +45,7 @@ it("lists the members, and refuses what would be a mistake", async () => {
 });
 
 it("names the silent owner without which a join cannot be given up", async () => {
+  setup.spoil();
   const topology = async () => (await one.request("GET", "/api/v1/topology")).body;
   await three.signal("SIGKILL");
   const flags = [...settings.flags, `--seed-node=127.0.0.1:${one.port}`];
@@ -60,6 +64,7 @@ it("names the silent owner without which a join cannot be given up", async () =>
 });
 
 it("decommissions a node, which stays out after a restart, and brings no deleted key back when it rejoins", async () => {
+  setup.spoil();
   const { code, stdout } = await lightcone(three, "decommission", "--json");
   expect([code, JSON.parse(stdout)]).toEqual([0, { node_id: "node-3", status: "decommissioned" }]);
   expect([await keysAt(one), await keysAt(two)]).toEqual([keys.length, keys.length]);
@@ -93,6 +98,7 @@ it("decommissions a node, which stays out after a restart, and brings no deleted
 });
 
 it("goes on with a decommission after a crash", async () => {
+  setup.spoil();
   await three.signal("SIGKILL");
   three = await cluster.restart(three, { flags: [...settings.flags, "--shutdown-delay=1h"] });
   await three.request("POST", "/api/v1/decommission");
@@ -104,6 +110,7 @@ it("goes on with a decommission after a crash", async () => {
 });
 
 it("names a dead node, and evicts it", async () => {
+  setup.spoil();
   await two.signal("SIGKILL");
   await eventually("node-2 to be dead", async () => (await one.beliefs())["node-2"] === "dead");
   const status = await lightcone(one, "status", "--json");
@@ -122,6 +129,7 @@ it("names a dead node, and evicts it", async () => {
 });
 
 it("evicts no stopped node for a token without the right to operate, and says so in one sentence", async () => {
+  setup.spoil();
   const tokens = writeTokens(join(cluster.root, "tokens"), { app: "read,write" });
   const tokenFile = join(cluster.root, "token");
   writeFileSync(tokenFile, tokenOf("app"));
