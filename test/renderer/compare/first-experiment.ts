@@ -27,8 +27,11 @@ export async function openSettings(page: Page): Promise<void> {
   await settingsForm(page).getByText("R 2, W 2 (yours)").waitFor();
 }
 
-export async function simulateSettings(page: Page): Promise<void> {
+/** `meanwhile` is called when the lab has read the session, and the runs have begun. */
+export async function simulateSettings(page: Page, meanwhile?: () => Promise<void>): Promise<void> {
   await click(settingsForm(page), "Simulate");
+  await settingsForm(page).waitFor({ state: "detached", timeout: 600_000 });
+  await meanwhile?.();
   // The runs of a retry storm take over a minute of CPU time in one thread.
   await settingsTable(page).getByText("ranges over 5 seeds").waitFor({ timeout: 600_000 });
 }

@@ -32,6 +32,7 @@ import {
 } from "./reader.ts";
 
 const real = useRealWindow(5, { hasLessons: false, pace: "slow" }, { width: 1366, height: 768 });
+const nodes = ["node-1", "node-2", "node-3", "node-4", "node-5"];
 const details = () => real.page.locator("[data-details]");
 const textSavedBy = async (name: string) =>
   String((await savedBy(real.page, () => click(real.page, name))).bytes);
@@ -44,6 +45,16 @@ async function responses(): Promise<number> {
 async function moreResponses(count: number): Promise<void> {
   const before = await responses();
   await expect.poll(responses, { timeout: 180_000, interval: 250 }).toBeGreaterThan(before + count);
+}
+
+/** An experiment does not use the live cluster, whose gossip and queues would take the CPU from it. */
+async function haltNodes(command: "node.pause" | "node.kill"): Promise<void> {
+  await Promise.all(nodes.map((node) => real.running.call(command, { node })));
+}
+
+async function bringNodesBack(): Promise<void> {
+  expect((await real.running.call("faults.end", {})).failures).toEqual([]);
+  await real.running.untilAlive(nodes);
 }
 
 const cellsOf = (table: Locator, name: string | RegExp) =>
@@ -78,7 +89,7 @@ async function compareSettings(axe: Axe): Promise<void> {
   const table = settingsTable(page);
   await openSettings(page);
   await axe.look("form", "dialog");
-  await simulateSettings(page);
+  await simulateSettings(page, () => haltNodes("node.pause"));
   await page.keyboard.press("Space");
   await axe.look("table", "main");
   expect((await real.running.state()).load.running).toBe(false);
@@ -113,6 +124,7 @@ async function compareSettings(axe: Axe): Promise<void> {
   await click(page, "Run on real processes: sloppy quorum");
   await table.getByText("has run on real processes").waitFor({ timeout: 120_000 });
   await table.getByRole("columnheader", { name: "sloppy quorum real processes" }).waitFor();
+  await bringNodesBack();
   await page.keyboard.press("Escape");
 }
 
@@ -221,7 +233,7 @@ async function watchARetryStorm(axe: Axe): Promise<void> {
   for (const text of ["Attempts/s", "capacity 100/s", "not CPU load"]) await view.getByText(text).waitFor();
   await axe.look("chart", '[data-part="chart"]');
   await openSettings(page);
-  await simulateSettings(page);
+  await simulateSettings(page, () => haltNodes("node.kill"));
   const titles = await settingsTable(page).getByRole("columnheader").allTextContents();
   const recoveries = await cellsOf(settingsTable(page), /^recovery.*not recovered/);
   expect(titles.filter((_, column) => !recoveries[column]!.startsWith("not recovered"))).toEqual([
@@ -229,6 +241,7 @@ async function watchARetryStorm(axe: Axe): Promise<void> {
     expect.stringContaining("retry budget"),
     expect.stringContaining("queue of 10"),
   ]);
+  await bringNodesBack();
   await page.keyboard.press("Escape");
   await real.goTo("Lab");
 }
