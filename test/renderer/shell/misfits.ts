@@ -23,6 +23,7 @@ function findMisfits(isAnyContent: boolean): string[] {
   const slack = 2;
   const controls = "button, select, input, textarea, summary, [role=tab], [role=menuitem]";
   const found = new Set<string>();
+  const page = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
   const wordsOf = (element: Element) =>
     (element.getAttribute("aria-label") ?? element.textContent).trim().replaceAll(/\s+/g, " ").slice(0, 60) ||
     `${element.tagName.toLowerCase()} without words`;
@@ -34,34 +35,57 @@ function findMisfits(isAnyContent: boolean): string[] {
   });
   const isEmpty = (box: Box) => box.right - box.left <= slack || box.bottom - box.top <= slack;
 
+  /** An element that hides what reaches beyond it. */
+  interface Clip {
+    readonly edge: DOMRect;
+    readonly isScrolled: boolean;
+    readonly wraps: boolean;
+    readonly hasEllipsis: boolean;
+    readonly isFolded: boolean;
+  }
+  const clips = new Map<Element, readonly Clip[]>();
+
+  /** Innermost first. Most texts have the same ancestors, so each is read once. */
+  function clipsAround(element: Element | null): readonly Clip[] {
+    if (element === null) return [];
+    const known = clips.get(element);
+    if (known !== undefined) return known;
+    const style = getComputedStyle(element);
+    let all = style.position === "fixed" ? [] : clipsAround(element.parentElement);
+    if (style.overflowX !== "visible" || style.overflowY !== "visible") {
+      const own = {
+        edge: element.getBoundingClientRect(),
+        isScrolled: /auto|scroll/.test(`${style.overflowX} ${style.overflowY}`),
+        wraps: style.flexWrap === "wrap",
+        hasEllipsis: style.textOverflow === "ellipsis",
+        isFolded:
+          style.webkitLineClamp !== "none" && element.closest("details:not([open]) > summary") !== null,
+      };
+      all = [own, ...all];
+    }
+    clips.set(element, all);
+    return all;
+  }
+
   /** What is seen of a box inside an element; what a person can scroll to is not cut off. Null: nothing of it is seen. */
   function seenOf(inside: Element | null, whole: Box, name: string): Box | null {
     let seen = whole;
-    for (let at = inside; at !== null; at = at.parentElement) {
-      const style = getComputedStyle(at);
-      if (style.overflowX !== "visible" || style.overflowY !== "visible") {
-        const edge = at.getBoundingClientRect();
-        // Text for screen readers is kept in a box of one pixel.
-        if (edge.width <= 1 && edge.height <= 1) return null;
-        const isScrolled = /auto|scroll/.test(`${style.overflowX} ${style.overflowY}`);
-        const left = intersect(seen, edge);
-        // A line that wraps shows whole words only: what has no room is in a row below it.
-        const isNextRow = style.flexWrap === "wrap" && isEmpty(left);
-        const isCut =
-          seen.left < edge.left - slack ||
-          seen.right > edge.right + slack ||
-          seen.top < edge.top - slack ||
-          seen.bottom > edge.bottom + slack;
-        const isShortened = style.textOverflow === "ellipsis" && seen.bottom <= edge.bottom + slack;
-        const isFolded =
-          style.webkitLineClamp !== "none" && at.closest("details:not([open]) > summary") !== null;
-        if (isCut && !isScrolled && !isNextRow && !isShortened && !isFolded) found.add(`${name} is cut off`);
-        if (isEmpty(left)) return null;
-        seen = left;
-      }
-      if (style.position === "fixed") break;
+    for (const { edge, isScrolled, wraps, hasEllipsis, isFolded } of clipsAround(inside)) {
+      // Text for screen readers is kept in a box of one pixel.
+      if (edge.width <= 1 && edge.height <= 1) return null;
+      const left = intersect(seen, edge);
+      // A line that wraps shows whole words only: what has no room is in a row below it.
+      const isNextRow = wraps && isEmpty(left);
+      const isCut =
+        seen.left < edge.left - slack ||
+        seen.right > edge.right + slack ||
+        seen.top < edge.top - slack ||
+        seen.bottom > edge.bottom + slack;
+      const isShortened = hasEllipsis && seen.bottom <= edge.bottom + slack;
+      if (isCut && !isScrolled && !isNextRow && !isShortened && !isFolded) found.add(`${name} is cut off`);
+      if (isEmpty(left)) return null;
+      seen = left;
     }
-    const page = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
     if (seen.right > page.right + slack || seen.bottom > page.bottom + slack || seen.left < -slack)
       found.add(`${name} reaches out of the window`);
     seen = intersect(seen, page);
@@ -101,16 +125,12 @@ function findMisfits(isAnyContent: boolean): string[] {
   }
 
   for (const element of root.querySelectorAll<HTMLElement>("*")) {
+    if (!/auto|scroll/.test(getComputedStyle(element).overflowX)) continue;
     const mayScroll = element.matches(":has(> table), [data-scrolls-sideways]");
     if (isAnyContent && element.querySelector(":scope > svg text, :scope > div > svg text") !== null)
       continue;
     const isSideways = element.scrollWidth > element.clientWidth + slack && element.clientWidth > 0;
-    if (
-      isSideways &&
-      !mayScroll &&
-      /auto|scroll/.test(getComputedStyle(element).overflowX) &&
-      isShown(element)
-    )
+    if (isSideways && !mayScroll && isShown(element))
       found.add(`${wordsOf(element)} must be scrolled sideways`);
   }
 
@@ -144,13 +164,12 @@ function findMisfits(isAnyContent: boolean): string[] {
     }
     return null;
   };
-  const layers = texts.map(({ element }) => layerOf(element));
   texts.forEach((a, i) => {
     for (let j = i + 1; j < texts.length; j++) {
       const b = texts[j]!;
       const common = intersect(a.box, b.box);
       const isOver = common.right - common.left > slack && common.bottom - common.top > slack * 2;
-      if (isOver && layers[i] === layers[j] && a.element !== b.element)
+      if (isOver && a.element !== b.element && layerOf(a.element) === layerOf(b.element))
         found.add(`“${a.words}” and “${b.words}” lie on each other`);
     }
   });

@@ -56,9 +56,14 @@ function* listed(node: TreeNode | string, path: readonly string[], isInLayer: bo
 
 type Listed = Pick<Control, "role" | "name" | "path" | "isInLayer"> & { readonly box: Box };
 
-/** Runs in the page. For each box, the point at which a click reaches its element; null when it is covered. */
-function hitTest(boxes: readonly Box[]) {
-  return boxes.map(({ x, y, width, height }) => {
+type Hit = Pick<Control, "x" | "y" | "isChoice" | "element">;
+
+/**
+ * Runs in the page. For each box, the point at which a click reaches its element; null when it is covered. Both lists
+ * are JSON, which Playwright passes much faster than objects.
+ */
+function hitTest(boxes: string): string {
+  const hits = (JSON.parse(boxes) as Box[]).map(({ x, y, width, height }): Hit | null => {
     const point = { x: x + width / 2, y: y + Math.min(height / 2, 14) };
     for (let at = document.elementFromPoint(point.x, point.y); at !== null; at = at.parentElement) {
       const own = at.getBoundingClientRect();
@@ -69,15 +74,14 @@ function hitTest(boxes: readonly Box[]) {
     }
     return null;
   });
+  return JSON.stringify(hits);
 }
 
 export async function controlsOf(page: Page): Promise<Control[]> {
   const tree = (await page.ariaSnapshotJSON({ boxes: true })) as TreeNode | TreeNode[];
   const all = [tree].flat().flatMap((node) => [...listed(node, [], false)]);
-  const hits = await page.evaluate(
-    hitTest,
-    all.map(({ box }) => box),
-  );
+  const boxes = JSON.stringify(all.map(({ box }) => box));
+  const hits = JSON.parse(await page.evaluate(hitTest, boxes)) as (Hit | null)[];
   return all.flatMap((control, index) => (hits[index] ? { ...control, ...hits[index] } : []));
 }
 

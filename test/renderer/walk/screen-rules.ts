@@ -94,16 +94,23 @@ function findBlankPanels(): string[] {
 
 export async function judgeScreen(page: Page, controls: readonly Control[]): Promise<Finding[]> {
   const unnamed = controls.filter(({ name }) => name === "");
+  const [badText, misfits, squeezedText, hiddenMainButton, blankPanels] = await Promise.all([
+    page.evaluate(findBadText),
+    misfitsOfAnyContent(page),
+    page.evaluate(findSqueezedText),
+    page.evaluate(findHiddenMainButton),
+    page.evaluate(findBlankPanels),
+  ]);
   return [
-    ...findingsOf("text", await page.evaluate(findBadText)),
+    ...findingsOf("text", badText),
     ...findingsOf(
       "text",
       unnamed.map(({ role, path }) => `a ${role} without a name in ${path.at(-1) ?? "the window"}`),
     ),
-    ...findingsOf("layout", await misfitsOfAnyContent(page)),
-    ...findingsOf("layout", await page.evaluate(findSqueezedText)),
-    ...findingsOf("dialog", await page.evaluate(findHiddenMainButton)),
-    ...findingsOf("progress", await page.evaluate(findBlankPanels)),
+    ...findingsOf("layout", misfits),
+    ...findingsOf("layout", squeezedText),
+    ...findingsOf("dialog", hiddenMainButton),
+    ...findingsOf("progress", blankPanels),
   ];
 }
 

@@ -183,17 +183,22 @@ export async function walk(
     named = [...(isFollowUp ? named : []), ...action.named];
     const consent = judgeConsent(lab.sent.slice(judged), [...named, chosen]);
     judged = lab.sent.length;
-    const shown = await selectionIn(page);
+    const [shown, stuck, changedClocks, unasked] = await Promise.all([
+      selectionIn(page),
+      progress.judge(page),
+      clocks.judge(page),
+      outlineFindings(),
+    ]);
     if (shown.split("\n")[0] !== selection.split("\n")[0]) chosen = action.maySelect ? shown : "";
     selection = shown;
     await note([
       ...findingsOf("error", errors.splice(0)),
       ...action.findings,
       ...findings,
-      ...(await progress.judge(page)),
-      ...(await clocks.judge(page)),
+      ...stuck,
+      ...changedClocks,
       ...consent,
-      ...(await outlineFindings()),
+      ...unasked,
     ]);
   };
   while (actions.length <= length) {
