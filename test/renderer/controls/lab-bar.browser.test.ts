@@ -34,9 +34,138 @@ async function write(value: string, ...options: string[]): Promise<void> {
   await real.page.keyboard.press("Enter");
 }
 
+async function actOnNodesFromTheBar(): Promise<void> {
+  const { page } = real;
+  await press("Kill");
+  await choose("node-2");
+  await hasChips("node-2 killed");
+  await press("Restart");
+  await choose("Without its clock");
+  await choose("node-2 (killed)");
+  await form().getByRole("button", { name: "Cancel" }).click();
+  expect(await statusOf("node-2")).toBe("killed");
+  await press("End: node-2 killed");
+  await hasChips();
+
+  await real.command("Select node-3");
+  await bar().getByRole("button", { name: "Pause node-3", exact: true }).focus();
+  // Only the keyboard's focus opens a tooltip.
+  await page.keyboard.press("Shift+Tab");
+  await page.keyboard.press("Tab");
+  await page.getByRole("tooltip", { name: /^Pause node-3/ }).waitFor({ state: "attached" });
+  await page.keyboard.press("Enter");
+  await hasChips("node-3 paused");
+  await bar().getByRole("button", { name: "Resume node-3", exact: true }).waitFor();
+  await page.keyboard.press("Enter");
+  await hasChips();
+  expect(await statusOf("node-3")).toBe("running");
+
+  await real.command("Write a value…");
+  await form().getByLabel("Value").and(page.locator(":focus")).waitFor();
+  await page.keyboard.press("Escape");
+  await form().waitFor({ state: "detached" });
+  await inspector().getByRole("heading", { name: "node-3" }).waitFor();
+}
+
+async function actOnANodeFromItsInspector(): Promise<void> {
+  const { running } = real;
+  await running.untilAlive(["node-1", "node-2", "node-3"]);
+  await running.call("disk.fault", { node: "node-1", fault: { kind: "slow", ms: 5 } });
+  await real.command("Select node-1");
+  await inspector().getByText("It is running. Its disk is slow.").waitFor();
+  await real.button("Isolate node-1").click();
+  await inspector().getByText("It cannot reach node-2 or node-3.").waitFor();
+  await inspector().getByRole("listitem").filter({ hasText: "node-2 thinks: dead" }).waitFor();
+  const axe = new Axe(real);
+  await axe.look("node", '[data-part="inspector"]');
+  expect(axe.found).toEqual([]);
+  await real.button("Reconnect node-1").click();
+  await expect.poll(blocked).toEqual([]);
+  await inspector().getByRole("button", { name: "Kill node-1" }).click();
+  await inspector().getByText("It was killed.").waitFor();
+  await real.button("Start node-1").click();
+  await inspector().getByText("It is running.", { exact: true }).waitFor();
+  await hasChips();
+}
+
+async function setThePaceAndALink(): Promise<void> {
+  const { page, running } = real;
+  for (const name of ["Slow motion", "Real speed"]) {
+    await press(name);
+    await bar().getByRole("button", { name, pressed: true }).waitFor();
+  }
+  expect((await running.acts("pace")).map(({ detail }) => detail)).toEqual([
+    { pace: "slow" },
+    { pace: "real" },
+  ]);
+  for (const [scope, count] of [
+    ["All links", 6],
+    ["Between two groups", 4],
+  ] as const) {
+    await press("More faults");
+    await choose("Block or slow links…");
+    await form().getByRole("radio", { name: scope }).click();
+    await form().getByLabel("Delivered twice, %").fill("10");
+    await real.button(`Set ${count} links`).click();
+    await expect.poll(chips).toEqual([expect.stringContaining(`${count} links: `)]);
+    await outlineRow(page, new RegExp(`${count} links: .*10 %`)).waitFor();
+    await bar()
+      .getByRole("button", { name: /^End: / })
+      .click();
+    await hasChips();
+  }
+  await press("More faults");
+  await choose("Block or slow links…");
+  await form().getByLabel("To", { exact: true }).selectOption("node-3");
+  await form().getByLabel("Lost, %").selectText();
+  // Digit by digit, because the field must keep the focus when its value leaves zero.
+  await page.keyboard.type("25\n");
+  await hasChips("node-1 ↔ node-3: loss 25 %");
+
+  const { x, y, width, height } = (await page
+    .locator('[data-link="node-1>node-3"] :is(line, path)')
+    .first()
+    .boundingBox())!;
+  await page.mouse.click(x + width / 2, y + height / 2);
+  await inspector().getByText("The link is open, but slow or unreliable.").waitFor();
+  await real.button("Block only node-3 to node-1").click();
+  await inspector().getByText("Messages from node-3 to node-1 are dropped.").waitFor();
+  const axe = new Axe(real);
+  await axe.look("link", '[data-part="inspector"]');
+  expect(axe.found).toEqual([]);
+  await real.button("Reconnect").click();
+  await inspector().getByRole("button", { name: "End: node-1 ↔ node-3: loss 25 %" }).click();
+  await inspector().getByText("The link is open both ways.").waitFor();
+}
+
+async function openARecordingWithAFault(): Promise<void> {
+  const { page, running } = real;
+  await running.call("partition.make", { kind: "isolate", node: "node-1" });
+  await hasChips("node-1 cut off");
+  await running.call("session.save", { name: "With a cut" });
+  await real.goTo("Recordings");
+  await page
+    .getByRole("row", { name: /With a cut/ })
+    .getByRole("button", { name: /^Open/ })
+    .click();
+  const recorded = page.getByRole("region", { name: "Cluster and faults" });
+  await recorded.getByText("node-1 cut off").waitFor();
+  await recorded.getByText("Store · 3 nodes").waitFor();
+  expect(await recorded.getByRole("button").or(bar()).count()).toBe(0);
+
+  const current = page.getByRole("navigation", { name: "Places" }).locator("[aria-current]");
+  expect(await current.innerText()).toBe("Recording");
+  await real.goTo("Lessons");
+  await real.goTo("Lab");
+  await bar().waitFor();
+  expect(await current.innerText()).toBe("Lab");
+  await real.button("Recording").click();
+  await recorded.getByText("node-1 cut off").waitFor();
+}
+
 afterEach(() => expect(real.complaints).toEqual([]));
 
-describe("the lab bar", () => {
+describe("the lab bar and the inspectors", () => {
   it("has thirteen controls, and makes a conflict by hand that the key's inspector explains", async () => {
     const { page, running } = real;
     const axe = new Axe(real);
@@ -114,37 +243,9 @@ describe("the lab bar", () => {
     expect(axe.found).toEqual([]);
   });
 
-  it("offers the nodes, or acts on the selected one, by keyboard too", async () => {
-    const { page } = real;
-    await press("Kill");
-    await choose("node-2");
-    await hasChips("node-2 killed");
-    await press("Restart");
-    await choose("Without its clock");
-    await choose("node-2 (killed)");
-    await form().getByRole("button", { name: "Cancel" }).click();
-    expect(await statusOf("node-2")).toBe("killed");
-    await press("End: node-2 killed");
-    await hasChips();
-
-    await real.command("Select node-3");
-    await bar().getByRole("button", { name: "Pause node-3", exact: true }).focus();
-    // Only the keyboard's focus opens a tooltip.
-    await page.keyboard.press("Shift+Tab");
-    await page.keyboard.press("Tab");
-    await page.getByRole("tooltip", { name: /^Pause node-3/ }).waitFor({ state: "attached" });
-    await page.keyboard.press("Enter");
-    await hasChips("node-3 paused");
-    await bar().getByRole("button", { name: "Resume node-3", exact: true }).waitFor();
-    await page.keyboard.press("Enter");
-    await hasChips();
-    expect(await statusOf("node-3")).toBe("running");
-
-    await real.command("Write a value…");
-    await form().getByLabel("Value").and(page.locator(":focus")).waitFor();
-    await page.keyboard.press("Escape");
-    await form().waitFor({ state: "detached" });
-    await inspector().getByRole("heading", { name: "node-3" }).waitFor();
+  it("offers the nodes or acts on the selected one, whose inspector names its faults and has its actions", async () => {
+    await actOnNodesFromTheBar();
+    await actOnANodeFromItsInspector();
   });
 
   it("ends exactly the fault of a chip, folds chips that do not fit, and ends all at once", async () => {
@@ -200,101 +301,9 @@ describe("the lab bar", () => {
     expect((await running.acts("disk")).at(-1)?.detail).toEqual({ node: "node-1", heal: true });
   });
 
-  it("sets the pace, and a link in its form and in its inspector", async () => {
-    const { page, running } = real;
-    for (const name of ["Slow motion", "Real speed"]) {
-      await press(name);
-      await bar().getByRole("button", { name, pressed: true }).waitFor();
-    }
-    expect((await running.acts("pace")).map(({ detail }) => detail)).toEqual([
-      { pace: "slow" },
-      { pace: "real" },
-    ]);
-    for (const [scope, count] of [
-      ["All links", 6],
-      ["Between two groups", 4],
-    ] as const) {
-      await press("More faults");
-      await choose("Block or slow links…");
-      await form().getByRole("radio", { name: scope }).click();
-      await form().getByLabel("Delivered twice, %").fill("10");
-      await real.button(`Set ${count} links`).click();
-      await expect.poll(chips).toEqual([expect.stringContaining(`${count} links: `)]);
-      await outlineRow(page, new RegExp(`${count} links: .*10 %`)).waitFor();
-      await bar()
-        .getByRole("button", { name: /^End: / })
-        .click();
-      await hasChips();
-    }
-    await press("More faults");
-    await choose("Block or slow links…");
-    await form().getByLabel("To", { exact: true }).selectOption("node-3");
-    await form().getByLabel("Lost, %").selectText();
-    // Digit by digit, because the field must keep the focus when its value leaves zero.
-    await page.keyboard.type("25\n");
-    await hasChips("node-1 ↔ node-3: loss 25 %");
-
-    const { x, y, width, height } = (await page
-      .locator('[data-link="node-1>node-3"] :is(line, path)')
-      .first()
-      .boundingBox())!;
-    await page.mouse.click(x + width / 2, y + height / 2);
-    await inspector().getByText("The link is open, but slow or unreliable.").waitFor();
-    await real.button("Block only node-3 to node-1").click();
-    await inspector().getByText("Messages from node-3 to node-1 are dropped.").waitFor();
-    const axe = new Axe(real);
-    await axe.look("link", '[data-part="inspector"]');
-    expect(axe.found).toEqual([]);
-    await real.button("Reconnect").click();
-    await inspector().getByRole("button", { name: "End: node-1 ↔ node-3: loss 25 %" }).click();
-    await inspector().getByText("The link is open both ways.").waitFor();
-  });
-
-  it("shows the faults of a recording without buttons", async () => {
-    const { page, running } = real;
-    await running.call("partition.make", { kind: "isolate", node: "node-1" });
-    await hasChips("node-1 cut off");
-    await running.call("session.save", { name: "With a cut" });
-    await real.goTo("Recordings");
-    await page
-      .getByRole("row", { name: /With a cut/ })
-      .getByRole("button", { name: /^Open/ })
-      .click();
-    const recorded = page.getByRole("region", { name: "Cluster and faults" });
-    await recorded.getByText("node-1 cut off").waitFor();
-    await recorded.getByText("Store · 3 nodes").waitFor();
-    expect(await recorded.getByRole("button").or(bar()).count()).toBe(0);
-
-    const current = page.getByRole("navigation", { name: "Places" }).locator("[aria-current]");
-    expect(await current.innerText()).toBe("Recording");
-    await real.goTo("Lessons");
-    await real.goTo("Lab");
-    await bar().waitFor();
-    expect(await current.innerText()).toBe("Lab");
-    await real.button("Recording").click();
-    await recorded.getByText("node-1 cut off").waitFor();
-  });
-});
-
-describe("the inspector of a node", () => {
-  it("names its faults and who doubts it, and has its actions", async () => {
-    const { running } = real;
-    await running.untilAlive(["node-1", "node-2", "node-3"]);
-    await running.call("disk.fault", { node: "node-1", fault: { kind: "slow", ms: 5 } });
-    await real.command("Select node-1");
-    await inspector().getByText("It is running. Its disk is slow.").waitFor();
-    await real.button("Isolate node-1").click();
-    await inspector().getByText("It cannot reach node-2 or node-3.").waitFor();
-    await inspector().getByRole("listitem").filter({ hasText: "node-2 thinks: dead" }).waitFor();
-    const axe = new Axe(real);
-    await axe.look("node", '[data-part="inspector"]');
-    expect(axe.found).toEqual([]);
-    await real.button("Reconnect node-1").click();
-    await expect.poll(blocked).toEqual([]);
-    await inspector().getByRole("button", { name: "Kill node-1" }).click();
-    await inspector().getByText("It was killed.").waitFor();
-    await real.button("Start node-1").click();
-    await inspector().getByText("It is running.", { exact: true }).waitFor();
+  it("sets the pace, sets a link in its form and its inspector, and shows the faults of a recording without buttons", async () => {
+    await setThePaceAndALink();
     await hasChips();
+    await openARecordingWithAFault();
   });
 });

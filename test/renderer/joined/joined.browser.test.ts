@@ -34,6 +34,62 @@ async function joinOutside(): Promise<ByHand> {
   return outside;
 }
 
+async function followAnotherClient(outside: ByHand): Promise<void> {
+  await real
+    .panel("merkle")
+    .getByText(/^([0-9a-f]{4}) = \1$/)
+    .first()
+    .waitFor();
+  await outside.nodes[2].put("cart", "milk");
+  await writeOf(real.page, "milk").waitFor();
+  await real.panel("ring").getByText("cart belongs to nodes 2, 1, 3").waitFor();
+  await outside.nodes[2].put("item-7", "y");
+  await labelOf(real.page, "item-7: x").first().waitFor();
+}
+
+async function tryTheControls(outside: ByHand): Promise<void> {
+  const { page } = real;
+  const { refusals } = (await real.running.state()).joined!;
+  for (const name of ["Kill", "Pause", "Restart", "Partition", "Heal network"])
+    expect(await control(name).getAttribute("aria-description"), name).toMatch(/\.$/);
+  await control("Partition").hover();
+  await page.getByRole("tooltip").getByText("--allow-faults").waitFor({ state: "attached" });
+  await page.keyboard.press("k");
+  await sees(refusals["node.kill"]!);
+  for (const [menu, names] of [
+    [liveSign(page), ["Add a node", "Remove a node"]],
+    [control("More faults"), ["Block or slow links…"]],
+  ] as const) {
+    await menu.click();
+    for (const name of names)
+      expect(await page.getByRole("menuitem", { name }).getAttribute("aria-description"), name).toMatch(
+        /\.$/,
+      );
+    await page.keyboard.press("Escape");
+    await page.getByRole("menu").waitFor({ state: "detached" });
+  }
+  await page.keyboard.press("ControlOrMeta+Shift+P");
+  await page.keyboard.type("Add a node");
+  await page.getByRole("option", { name: refusals["node.add"]! }).first().waitFor();
+  await page.keyboard.press("Escape");
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+
+  await real.command("Write a value and follow it");
+  await page.getByRole("button", { name: "Write lightcone-card/drink = tea" }).click();
+  await page.getByText("Write into the joined cluster?").waitFor();
+  await real.button("Cancel").click();
+  await real.button("Close the card").click();
+  expect((await outside.nodes[0].get("lightcone-card/drink")).status).toBe(404);
+}
+
+/** Writes are then no longer called possible. */
+async function loseAllNodes(outside: ByHand): Promise<void> {
+  await real.page.getByRole("button", { name: /^Joined/ }).click();
+  await sees("Possible. They change real data.");
+  await Promise.all(outside.nodes.map((node) => node.signal("SIGKILL")));
+  await sees("Not possible until the lab reaches a node.");
+}
+
 describe("a joined cluster", () => {
   it("is not joined when the dialog is cancelled while it connects", async () => {
     const { page, running } = real;
@@ -98,54 +154,11 @@ describe("a joined cluster", () => {
     expect(axe.found).toEqual([]);
   });
 
-  it("shows the data from before, and follows a write of another client", async () => {
+  it("shows its data and other clients' writes, says what cannot work, and asks before a card writes into it", async () => {
     const outside = await joinOutside();
-    await real
-      .panel("merkle")
-      .getByText(/^([0-9a-f]{4}) = \1$/)
-      .first()
-      .waitFor();
-    await outside.nodes[2].put("cart", "milk");
-    await writeOf(real.page, "milk").waitFor();
-    await real.panel("ring").getByText("cart belongs to nodes 2, 1, 3").waitFor();
-    await outside.nodes[2].put("item-7", "y");
-    await labelOf(real.page, "item-7: x").first().waitFor();
-  });
-
-  it("has controls that say why they cannot work, and asks before a card writes into it", async () => {
-    const outside = await joinOutside();
-    const { page } = real;
-    const { refusals } = (await real.running.state()).joined!;
-    for (const name of ["Kill", "Pause", "Restart", "Partition", "Heal network"])
-      expect(await control(name).getAttribute("aria-description"), name).toMatch(/\.$/);
-    await control("Partition").hover();
-    await page.getByRole("tooltip").getByText("--allow-faults").waitFor({ state: "attached" });
-    await page.keyboard.press("k");
-    await sees(refusals["node.kill"]!);
-    for (const [menu, names] of [
-      [liveSign(page), ["Add a node", "Remove a node"]],
-      [control("More faults"), ["Block or slow links…"]],
-    ] as const) {
-      await menu.click();
-      for (const name of names)
-        expect(await page.getByRole("menuitem", { name }).getAttribute("aria-description"), name).toMatch(
-          /\.$/,
-        );
-      await page.keyboard.press("Escape");
-      await page.getByRole("menu").waitFor({ state: "detached" });
-    }
-    await page.keyboard.press("ControlOrMeta+Shift+P");
-    await page.keyboard.type("Add a node");
-    await page.getByRole("option", { name: refusals["node.add"]! }).first().waitFor();
-    await page.keyboard.press("Escape");
-    await page.getByRole("dialog").waitFor({ state: "detached" });
-
-    await real.command("Write a value and follow it");
-    await page.getByRole("button", { name: "Write lightcone-card/drink = tea" }).click();
-    await page.getByText("Write into the joined cluster?").waitFor();
-    await real.button("Cancel").click();
-    await real.button("Close the card").click();
-    expect((await outside.nodes[0].get("lightcone-card/drink")).status).toBe(404);
+    await followAnotherClient(outside);
+    await tryTheControls(outside);
+    await loseAllNodes(outside);
   });
 
   it("draws a node that the lab cannot reach as a gap until it has caught up, and as not known in the Merkle diff", async () => {
@@ -177,13 +190,5 @@ describe("a joined cluster", () => {
     await sees("The recording has a gap of node-2. Only exchanged hashes are shown.");
     await sees("node-2: not known");
     expect(real.complaints).toEqual([]);
-  });
-
-  it("does not call writes possible when the lab reaches no node", async () => {
-    const outside = await joinOutside();
-    await real.page.getByRole("button", { name: /^Joined/ }).click();
-    await sees("Possible. They change real data.");
-    await Promise.all(outside.nodes.map((node) => node.signal("SIGKILL")));
-    await sees("Not possible until the lab reaches a node.");
   });
 });

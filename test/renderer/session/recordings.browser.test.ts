@@ -172,20 +172,6 @@ describe("recordings in the window", () => {
     await live.waitFor();
   });
 
-  it("says that a file is not a recording", async () => {
-    await real.goTo("Recordings");
-    const chooser = page.waitForEvent("filechooser");
-    await button("Import…").click();
-    await (
-      await chooser
-    ).setFiles({ name: "holiday.lightcone", mimeType: "image/png", buffer: Buffer.from("no session") });
-    await page
-      .locator('[data-state="open"] >> text=holiday.lightcone cannot be opened as a recording')
-      .first()
-      .waitFor();
-    expect(await page.getByText("Saved recording").count()).toBe(0);
-  });
-
   it("keeps its file input while the chooser is open", async () => {
     await real.goTo("Recordings");
     // The handle of a chooser would keep the input alive, so this holds it weakly in place of the chooser.
@@ -201,7 +187,7 @@ describe("recordings in the window", () => {
     expect(await page.evaluate("window.chosen.deref()?.dispatchEvent(new Event('cancel'))")).toBe(true);
   });
 
-  it("takes no click from what lies under a message", async () => {
+  it("says that a file is not a recording, in a message that takes no click from what lies under it", async () => {
     await running.call("session.save", { name: "Below" });
     await real.goTo("Recordings");
     const rows = page.getByRole("row", { name: /Below/ });
@@ -213,7 +199,8 @@ describe("recordings in the window", () => {
     ).setFiles({ name: "holiday.lightcone", mimeType: "image/png", buffer: Buffer.from("no session") });
     // An error stays until it is closed, so it is there for as long as the click may take.
     const message = page.locator('li[data-state="open"]');
-    await message.waitFor();
+    await message.getByText("holiday.lightcone cannot be opened as a recording").first().waitFor();
+    expect(await page.getByText("Saved recording").count()).toBe(0);
     await rows.first().getByRole("button", { name: "Open" }).click();
     await page.getByText("Saved recording").waitFor();
     expect(await message.count()).toBe(1);

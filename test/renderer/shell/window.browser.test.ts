@@ -47,15 +47,13 @@ describe("the window", () => {
     await running.untilAlive(["node-1", "node-2", "node-3"]);
   });
 
-  it("says what to select when a key has nothing to work on", async () => {
+  it("says what to select when a key has nothing to work on, and leaves keys to whoever types", async () => {
     await page.keyboard.press("k");
     await page
       .getByText(/^Select a node first/)
       .first()
       .waitFor();
-  });
 
-  it("leaves keys to whoever types", async () => {
     await selectNode("node-2");
     await page.keyboard.press("/");
     await page.keyboard.type("kprx");
@@ -100,16 +98,7 @@ describe("the window over processes", () => {
   const real = useRealWindow(3, { hasLessons: false });
   const { panel } = real;
 
-  it("a right click on the timeline offers what can be done there", async () => {
-    const { page } = real;
-    await real.showDetail("messages");
-    const plot = (await page.locator("canvas[aria-roledescription]").boundingBox())!;
-    await page.mouse.click(plot.x + 30, plot.y + plot.height / 2, { button: "right" });
-    await page.getByRole("menuitem", { name: "Kill (SIGKILL)" }).waitFor();
-    await page.keyboard.press("Escape");
-  });
-
-  it("knows in one place whether it follows the present", async () => {
+  it("knows in one place whether it follows the present, and offers what can be done at a right click on the timeline", async () => {
     const { page } = real;
     const time = page.getByRole("region", { name: "Time", exact: true });
     const offer = panel("timeline").getByText("Follow the present");
@@ -124,5 +113,10 @@ describe("the window over processes", () => {
     await panel("timeline").getByRole("button", { name: "Back to the present" }).click();
     await offer.waitFor({ state: "detached" });
     await time.getByText("live").waitFor();
+
+    const plot = (await page.locator("canvas[aria-roledescription]").boundingBox())!;
+    await page.mouse.click(plot.x + 30, plot.y + plot.height / 2, { button: "right" });
+    await page.getByRole("menuitem", { name: "Kill (SIGKILL)" }).waitFor();
+    await page.keyboard.press("Escape");
   });
 });

@@ -121,7 +121,7 @@ describe("a node's storage in the window", () => {
     expect(complaints).toEqual([]);
   });
 
-  it("chooses the record at the time cursor, and none at the present", async () => {
+  async function followTheTimeCursor(): Promise<void> {
     const [first, second, third] = [
       await writeOne("colour"),
       await writeOne("fruit"),
@@ -140,28 +140,29 @@ describe("a node's storage in the window", () => {
     await real.command("Jump to latest");
     await chosen.waitFor({ state: "detached" });
     expect(complaints).toEqual([]);
-  });
+  }
 
-  it("shows a record broken in place, and its start rebuild it from the other replicas", async () => {
-    await writeAll();
-    await showStorage("node-2");
-    await breakRecord("fruit", "tear");
-    const banner = storage().getByRole("status").filter({ hasText: "has not noticed" });
-    await banner.getByRole("button", { name: /^Undo/ }).waitFor();
+  async function enlargeOverThePast(): Promise<void> {
+    await showStorage("node-3");
     await storage()
-      .getByRole("button", { name: /Not what was written/ })
+      .getByRole("button", { name: /^Enlarge/ })
+      .click();
+    await page.getByRole("treeitem", { name: /write colour/ }).click();
+    await storage().getByRole("button", { name: "Back to the present" }).click();
+    await choose("node-3");
+    await running.call("node.kill", { node: "node-2" });
+    await running.call("disk.fault", { node: "node-3", fault: { kind: "full" } });
+    await storage()
+      .getByRole("alert")
+      .getByText(/^Start it again/)
       .waitFor();
-    await restartIn("Rebuild", "Restart");
-    await part("Last start")
-      .getByText(/holds its intact rows back while the other replicas resync it/)
-      .waitFor();
-    await choose("Files");
-    await expect.poll(() => part("Set aside").getByRole("listitem").count()).toBeGreaterThan(0);
-    await running.untilAlive(nodes);
-    await eventually(async () => expect(await valueAt("node-2", "fruit")).toEqual(["kiwi"]));
-    await outlineRow(page, "Resync: ").waitFor();
-    await idle();
-    expect(complaints).toEqual([]);
+    expect((await running.state()).undo).toBe("Restart node-2");
+    expect(await storage().getByRole("button", { name: /^Undo/ }).count()).toBe(0);
+  }
+
+  it("chooses the record at the time cursor, says when it is enlarged over the past, and offers no undo for another node", async () => {
+    await followTheTimeCursor();
+    await enlargeOverThePast();
   });
 
   it("shows why a start was refused, and takes the damage back", async () => {
@@ -193,7 +194,8 @@ describe("a node's storage in the window", () => {
     await eventually(async () => expect(await valueAt("node-2", "colour")).toEqual(["blue"]));
   });
 
-  it("makes a disk slow from the palette, says so on the map, and heals it from the menu", async () => {
+  /** The palette slows it, the map says so, and the menu heals it. */
+  async function slowAndHealADisk(): Promise<void> {
     await showStorage("node-3");
     await page.keyboard.press("ControlOrMeta+Shift+P");
     await page.getByPlaceholder("Type a command").fill("slow node-3 disk");
@@ -224,10 +226,45 @@ describe("a node's storage in the window", () => {
       { node: "node-3", slow: 200 },
       { node: "node-3", heal: true },
     ]);
+  }
+
+  async function restoreABackup(): Promise<void> {
+    await running.call("data.put", { node: "node-1", key: "city", value: "Bern", w: 3 });
+    await showStorage("node-2");
+    await record("city").first().waitFor();
+    await part("Backups of its data directory").getByRole("button", { name: "Back up now" }).click();
+    await part("Backups of its data directory").getByRole("listitem").waitFor();
+    await running.call("data.put", { node: "node-1", key: "lake", value: "Thun", w: 3 });
+    await record("lake").first().waitFor();
+    await part("Backups of its data directory").getByRole("button", { name: "Restore" }).click();
+    await storage().getByText("Read from its files: node-2 is killed.").waitFor();
+    await expect.poll(() => record("lake").count()).toBe(0);
+    await record("city").first().waitFor();
+  }
+
+  async function keepTheLogInMemory(): Promise<void> {
+    await page.keyboard.press("ControlOrMeta+Shift+P");
+    await page.getByPlaceholder("Type a command").fill("new cluster");
+    await page.keyboard.press("Enter");
+    const dialog = page.getByRole("dialog");
+    await dialog.getByRole("button", { name: "Storage", exact: true }).click();
+    await dialog.getByLabel("Log", { exact: true }).selectOption("memory");
+    await dialog.getByText("Kept in memory only: a restart loses it.").waitFor();
+    await dialog.getByRole("button", { name: "Start the cluster" }).click();
+    await dialog.waitFor({ state: "detached" });
+    await running.untilAlive(nodes);
+    await real.openView("storage");
+    await storage().getByText("Kept in memory only: a restart loses it.").waitFor();
+    await expect.poll(async () => (await running.node("node-1")).storage.log).toBe("memory");
+  }
+
+  it("slows and heals a disk, restores a backup, and starts a cluster that keeps its log in memory", async () => {
+    await slowAndHealADisk();
+    await restoreABackup();
+    await keepTheLogInMemory();
   });
 
-  it("asks before the power is cut, and shows what came back", async () => {
-    await writeAll();
+  async function cutThePower(): Promise<void> {
     await showStorage("node-3");
     await storage().getByRole("button", { name: "Cut its power…" }).click();
     await page.getByRole("heading", { name: "Cut the power of node-3?" }).waitFor();
@@ -242,54 +279,32 @@ describe("a node's storage in the window", () => {
     await storage()
       .getByText(/^1–\d+ replayed at the restart$/)
       .waitFor();
-  });
+  }
 
-  it("says when it is enlarged over the past, and offers no undo for another node", async () => {
-    await writeAll();
-    await showStorage("node-3");
-    await storage()
-      .getByRole("button", { name: /^Enlarge/ })
-      .click();
-    await page.getByRole("treeitem", { name: /write colour/ }).click();
-    await storage().getByRole("button", { name: "Back to the present" }).click();
-    await choose("node-3");
-    await running.call("node.kill", { node: "node-2" });
-    await running.call("disk.fault", { node: "node-3", fault: { kind: "full" } });
-    await storage()
-      .getByRole("alert")
-      .getByText(/^Start it again/)
-      .waitFor();
-    expect((await running.state()).undo).toBe("Restart node-2");
-    expect(await storage().getByRole("button", { name: /^Undo/ }).count()).toBe(0);
-  });
-
-  it("keeps a copy of the directory, and puts it back when the node has gone on", async () => {
-    await running.call("data.put", { node: "node-1", key: "city", value: "Bern", w: 3 });
+  async function rebuildABrokenRecord(): Promise<void> {
     await showStorage("node-2");
-    await record("city").first().waitFor();
-    await part("Backups of its data directory").getByRole("button", { name: "Back up now" }).click();
-    await part("Backups of its data directory").getByRole("listitem").waitFor();
-    await running.call("data.put", { node: "node-1", key: "lake", value: "Thun", w: 3 });
-    await record("lake").first().waitFor();
-    await part("Backups of its data directory").getByRole("button", { name: "Restore" }).click();
-    await storage().getByText("Read from its files: node-2 is killed.").waitFor();
-    await expect.poll(() => record("lake").count()).toBe(0);
-    await record("city").first().waitFor();
-  });
-
-  it("starts a cluster whose nodes keep their log in memory, and says what that means", async () => {
-    await page.keyboard.press("ControlOrMeta+Shift+P");
-    await page.getByPlaceholder("Type a command").fill("new cluster");
-    await page.keyboard.press("Enter");
-    const dialog = page.getByRole("dialog");
-    await dialog.getByRole("button", { name: "Storage", exact: true }).click();
-    await dialog.getByLabel("Log", { exact: true }).selectOption("memory");
-    await dialog.getByText("Kept in memory only: a restart loses it.").waitFor();
-    await dialog.getByRole("button", { name: "Start the cluster" }).click();
-    await dialog.waitFor({ state: "detached" });
+    await breakRecord("fruit", "tear");
+    const banner = storage().getByRole("status").filter({ hasText: "has not noticed" });
+    await banner.getByRole("button", { name: /^Undo/ }).waitFor();
+    await storage()
+      .getByRole("button", { name: /Not what was written/ })
+      .waitFor();
+    await restartIn("Rebuild", "Restart");
+    await part("Last start")
+      .getByText(/holds its intact rows back while the other replicas resync it/)
+      .waitFor();
+    await choose("Files");
+    await expect.poll(() => part("Set aside").getByRole("listitem").count()).toBeGreaterThan(0);
     await running.untilAlive(nodes);
-    await real.openView("storage");
-    await storage().getByText("Kept in memory only: a restart loses it.").waitFor();
-    await expect.poll(async () => (await running.node("node-1")).storage.log).toBe("memory");
+    await eventually(async () => expect(await valueAt("node-2", "fruit")).toEqual(["kiwi"]));
+    await outlineRow(page, "Resync: ").waitFor();
+    await idle();
+    expect(complaints).toEqual([]);
+  }
+
+  it("shows what came back after a power cut, and how a start rebuilds a record that was broken in place", async () => {
+    await writeAll();
+    await cutThePower();
+    await rebuildABrokenRecord();
   });
 });
