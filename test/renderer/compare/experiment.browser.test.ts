@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { useRealWindow } from "../shell/real-window.ts";
 import { settingsForm, settingsTable } from "./first-experiment.ts";
 
-const real = useRealWindow(5, { hasLessons: false });
+const real = useRealWindow(2, { hasLessons: false });
 const { button } = real;
 
 it("refuses with the reason, takes typed settings for a scenario, and cancels", async () => {

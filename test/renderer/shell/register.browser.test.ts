@@ -8,7 +8,7 @@ import { fillWrite, liveSign } from "./ways.ts";
 const ofStore = /ring\b|merkle|raft|belie|gossip|snapshot|add a node|remove \S+ (node|from)|quorum|sibling/i;
 
 describe("the register in the window", () => {
-  const real = useRealWindow(3, { hasLessons: false });
+  const real = useRealWindow(1, { hasLessons: false });
   const { button, panel, complaints } = real;
   const inTimeline = (text: string) => panel("timeline").locator("text", { hasText: text }).first();
   const viewsInSight = () =>
@@ -39,6 +39,7 @@ describe("the register in the window", () => {
     await real.command("New cluster");
     const dialog = page.getByRole("dialog", { name: "New cluster" });
     await dialog.getByLabel("Kind of node").selectOption("register");
+    await dialog.getByLabel("Nodes", { exact: true }).fill("3");
     await dialog.getByLabel("requestTimeout").fill("4000");
     expect(await dialog.getByLabel("N, replicas").count()).toBe(0);
     await button("Start the cluster").click();
