@@ -32,6 +32,11 @@ export async function cutOffTwo(page: Page): Promise<void> {
   await form.getByRole("button", { name: /^Cut off nodes/ }).click();
 }
 
+export async function selectBothWrites(page: Page): Promise<void> {
+  await writeOf(page, "milk").click();
+  await writeOf(page, "eggs").click({ modifiers: ["Shift"] });
+}
+
 /** The owners of the key are nodes 1, 2 and 5. */
 export async function writeOnBothSides(page: Page): Promise<void> {
   await write(page, "node-1", "bread");
@@ -41,6 +46,5 @@ export async function writeOnBothSides(page: Page): Promise<void> {
   await press(page, "Kill");
   await page.getByRole("menuitem", { name: "node-3" }).click();
   await labelOf(page, "killed").waitFor();
-  await writeOf(page, "milk").click();
-  await writeOf(page, "eggs").click({ modifiers: ["Shift"] });
+  await selectBothWrites(page);
 }

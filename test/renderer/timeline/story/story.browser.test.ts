@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { Axe } from "../../shell/axe.ts";
 import { useSimulatedWindow } from "../../shell/real-window.ts";
-import { labelOf, pictureOf, writeOf, writeOnBothSides } from "./by-hand.ts";
+import { labelOf, pictureOf, selectBothWrites, writeOf, writeOnBothSides } from "./by-hand.ts";
 
 const real = useSimulatedWindow(5, { width: 1440, height: 900 });
 const inspector = () => real.panel("inspector").getByRole("article");
@@ -28,7 +28,8 @@ const paintedTexts = (page: Page): Promise<string[]> =>
 beforeEach(() => writeOnBothSides(real.page));
 afterEach(() => expect(real.complaints).toEqual([]));
 
-it("compares two writes in a sentence and in the clocks that the picture shows", async () => {
+/** In a sentence, and in the clocks that the picture shows. */
+async function compareTwoWrites(): Promise<void> {
   await heading("Two concurrent writes");
   await inspector()
     .getByText(
@@ -48,9 +49,41 @@ it("compares two writes in a sentence and in the clocks that the picture shows",
   const axe = new Axe(real);
   await axe.look("two writes", "main");
   expect(axe.found).toEqual([]);
-});
+}
 
-it("the keyboard follows a write to its copy, and opens the events that a mark stands for", async () => {
+/** At each level, until Escape or the badge ends it. */
+async function takeThePerspectiveOfANode(): Promise<void> {
+  const { page } = real;
+  const bar = (node: string) => page.getByRole("region", { name: `As seen by ${node}` });
+  const isDimmed = async (value: string) => (await writeOf(page, value).getAttribute("opacity")) !== null;
+  await labelOf(page, "node-5").click({ button: "right" });
+  await page.getByRole("menuitemcheckbox", { name: "As seen by node-5" }).click();
+  // It has heard nothing of milk. Its hint for node-2 may have reached node-4 by now.
+  await expect.poll(() => bar("node-5").textContent()).toMatch(/diagram clock: ⟨1,0,0,[01],\d⟩cart: eggs/);
+  await bar("node-5").getByText("by the diagram clock").waitFor();
+  await real.panel("cluster").getByText("Beliefs of node-5").waitFor();
+  expect([await isDimmed("milk"), await isDimmed("eggs")]).toEqual([true, false]);
+  const axe = new Axe(real);
+  await axe.look("a perspective", "main");
+  expect(axe.found).toEqual([]);
+  await real.showDetail("messages");
+  await bar("node-5")
+    .getByText(/^node's clock: ⟨[1-9][\d,]+⟩$/)
+    .waitFor();
+  await real.showDetail("story");
+  await page.keyboard.press("Escape");
+  await bar("node-5").waitFor({ state: "detached" });
+  expect(await isDimmed("milk")).toBe(false);
+
+  await labelOf(page, "node-3").click();
+  await real.button("As seen by this node").click();
+  await bar("node-3").getByText("It is down (killed), so it has no beliefs.").waitFor();
+  await real.button("Leave this perspective").click();
+  await bar("node-3").waitFor({ state: "detached" });
+}
+
+/** To its copy, and on to the events that a mark stands for. */
+async function followAWriteByKeyboard(): Promise<void> {
   const { page } = real;
   await writeOf(page, "milk").click();
   await labelOf(page, "future").waitFor();
@@ -64,6 +97,12 @@ it("the keyboard follows a write to its copy, and opens the events that a mark s
   await page.keyboard.press("[");
   await heading("node-1: write milk");
   await page.keyboard.press("Escape");
+}
+
+it("compares two writes, shows the perspective of one node, and follows a write by keyboard", async () => {
+  await compareTwoWrites();
+  await takeThePerspectiveOfANode();
+  await followAWriteByKeyboard();
 });
 
 it("keeps the selection, the time and the order of the lanes from level to level", async () => {
@@ -132,7 +171,8 @@ it("zooms at the pointer, pans, and returns to the present", async () => {
   await page.getByRole("radio", { name: "messages", checked: true }).waitFor();
 });
 
-it("shows version vectors, the clock of every mark, or neither", async () => {
+/** Version vectors, the clock of every mark, or neither. */
+async function chooseTheClocks(): Promise<void> {
   const choose = (name: string) => real.page.getByRole("radio", { name, exact: true }).click();
   await real.page.keyboard.press("Escape");
   await expect.poll(numbers).toEqual(expect.arrayContaining(["{node-1: 2}", "{node-1: 1, node-5: 1}"]));
@@ -142,9 +182,9 @@ it("shows version vectors, the clock of every mark, or neither", async () => {
   await choose("none");
   await expect.poll(numbers).toEqual([]);
   await choose("versions");
-});
+}
 
-it("draws nothing after the time cursor", async () => {
+async function moveTheCursorBack(): Promise<void> {
   await real.page.keyboard.press("Escape");
   const cut = real.running.pushed.find(({ name }) => name === "partition")!;
   await real.page.getByLabel("Moment shown").evaluate((slider: HTMLInputElement, at) => {
@@ -159,39 +199,9 @@ it("draws nothing after the time cursor", async () => {
     "write bread: ok (1 of 3 acknowledged)",
   ]);
   await real.button("Back to the present").click();
-});
+}
 
-it("shows the perspective of one node at each level, until Escape or the badge ends it", async () => {
-  const { page } = real;
-  const bar = (node: string) => page.getByRole("region", { name: `As seen by ${node}` });
-  const isDimmed = async (value: string) => (await writeOf(page, value).getAttribute("opacity")) !== null;
-  await labelOf(page, "node-5").click({ button: "right" });
-  await page.getByRole("menuitemcheckbox", { name: "As seen by node-5" }).click();
-  // It has heard nothing of milk. Its hint for node-2 may have reached node-4 by now.
-  await expect.poll(() => bar("node-5").textContent()).toMatch(/diagram clock: ⟨1,0,0,[01],\d⟩cart: eggs/);
-  await bar("node-5").getByText("by the diagram clock").waitFor();
-  await real.panel("cluster").getByText("Beliefs of node-5").waitFor();
-  expect([await isDimmed("milk"), await isDimmed("eggs")]).toEqual([true, false]);
-  const axe = new Axe(real);
-  await axe.look("a perspective", "main");
-  expect(axe.found).toEqual([]);
-  await real.showDetail("messages");
-  await bar("node-5")
-    .getByText(/^node's clock: ⟨[1-9][\d,]+⟩$/)
-    .waitFor();
-  await real.showDetail("story");
-  await page.keyboard.press("Escape");
-  await bar("node-5").waitFor({ state: "detached" });
-  expect(await isDimmed("milk")).toBe(false);
-
-  await labelOf(page, "node-3").click();
-  await real.button("As seen by this node").click();
-  await bar("node-3").getByText("It is down (killed), so it has no beliefs.").waitFor();
-  await real.button("Leave this perspective").click();
-  await bar("node-3").waitFor({ state: "detached" });
-});
-
-it("under load it keeps the key that was written by hand", async () => {
+async function keepTheKeyUnderLoad(): Promise<void> {
   await real.running.call("load.set", { running: true, opsPerSecond: 40 });
   await real.page.getByText(/^Load: \d\d+ requests/).waitFor();
   await real.running.call("load.set", { running: false });
@@ -200,4 +210,11 @@ it("under load it keeps the key that was written by hand", async () => {
     "write eggs: ok (1 of 3 acknowledged)",
     "write milk: ok",
   ]);
+}
+
+it("has three choices of clocks, draws nothing after the time cursor, and under load keeps the key that was written by hand", async () => {
+  await chooseTheClocks();
+  await moveTheCursorBack();
+  await selectBothWrites(real.page);
+  await keepTheKeyUnderLoad();
 });
