@@ -28,8 +28,12 @@ export default defineConfig({
     ],
     sequence: isShuffled ? {} : { sequencer: SmallFirstSequencer },
     setupFiles: ["test/fixed-seed.ts", "test/budget/setup.ts"],
-    // Every process and thread that a test starts uses the bytecode of the earlier ones, whatever its TMPDIR is.
-    env: { NODE_COMPILE_CACHE: join(tmpdir(), "node-compile-cache") },
+    env: {
+      // Every process and thread that a test starts uses the bytecode of the earlier ones, whatever its TMPDIR is.
+      NODE_COMPILE_CACHE: join(tmpdir(), "node-compile-cache"),
+      // No test leaves the machine, and each process would read these certificates at its start.
+      NODE_EXTRA_CA_CERTS: "",
+    },
     server: { deps: { external: [loadedByNode, builtWithoutElectron] } },
     // These limits end what hangs; a slow machine is not to meet them. What waits within a test names itself first.
     testTimeout: 180_000,

@@ -93,8 +93,7 @@ export class TestNode {
       [...words, settings.entry ?? workerEntry, ...flags, ...patience, ...control, ...(settings.flags ?? [])],
       {
         stdio: ["ignore", "pipe", "pipe", settings.control ? "pipe" : "ignore"],
-        // A node needs none of the machine's own certificates, and would read them at each start.
-        env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined, ...settings.env },
+        env: { ...process.env, ...settings.env },
       },
     );
     this.process.stdout!.on("data", (chunk) => (this.stdout += String(chunk)));
