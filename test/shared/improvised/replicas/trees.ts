@@ -83,11 +83,8 @@ export function sentFalsehoods(eventLog: EventLog, messagesMax = 60): string[] {
   const every = Math.ceil(sends.length / messagesMax);
   return sends.flatMap((send, index) => {
     // A later step at the same time may have changed the tree.
-    const [, end] = eventLog.span(send.node, send.at, send.at);
-    const sameTime = eventLog.lane(send.node).slice(Math.max(0, end - 50), end);
-    const isChanged = sameTime.some(
-      ({ at, seq, detail }) => at === send.at && seq > send.seq && detail?.["merkle"],
-    );
+    const sameTime = eventLog.lane(send.node).slice(...eventLog.span(send.node, send.at, send.at));
+    const isChanged = sameTime.some(({ seq, detail }) => seq > send.seq && detail?.["merkle"]);
     // A cleanup compares keys that its node does not own.
     const isCleanup = !eventLog.all.some(
       ({ name, detail }) => name === "exchange" && detail!["exchange"] === send.detail!["exchange"],
