@@ -1,4 +1,5 @@
 /** docs/guides/break-and-measure.md, step by step. Where the reader waits for seconds, the test waits for requests. */
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Locator } from "playwright-core";
 import { expect, it } from "vitest";
 import {
@@ -224,7 +225,8 @@ async function watchARetryStorm(axe: Axe): Promise<void> {
     await moreResponses(120);
     const atPause = await responses();
     for (const node of ["node-4", "node-5"]) await running.call("node.pause", { node });
-    await moreResponses(240);
+    // A lab that lags delivers responses in bursts, and a pause below 3 s causes no storm in the simulator.
+    await Promise.all([moreResponses(240), sleep(5_000)]);
     await running.call("faults.end", {});
     // Without retries, the queues need this long to drain.
     await moreResponses(600 + 3 * ((await responses()) - atPause));
