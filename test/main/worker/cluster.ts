@@ -246,10 +246,10 @@ export class TestCluster {
     );
     await Promise.all(nodes.map((node) => node.ready()));
     await this.allAlive(nodes);
-    // Until then, a write may also go to a former owner, where it waits for a cleanup. Old releases lack the field.
+    // Until then, a write may also go to a former owner, where it waits for a cleanup.
     await eventually(`the ring of ${count} nodes to settle`, async () => {
       const views = await Promise.all(nodes.map((node) => node.request("GET", "/api/v1/topology")));
-      return views.every(({ body }) => body["settled"] !== false);
+      return views.every(({ body }) => body["settled"] === true);
     });
     return nodes;
   }

@@ -225,7 +225,7 @@ async function watchARetryStorm(axe: Axe): Promise<void> {
     await moreResponses(120);
     const atPause = await responses();
     for (const node of ["node-4", "node-5"]) await running.call("node.pause", { node });
-    // A lab that lags delivers responses in bursts, and a pause below 3 s causes no storm in the simulator.
+    // A lab that lags delivers responses in bursts, and a pause of 2 s causes no storm in the simulator.
     await Promise.all([moreResponses(240), sleep(5_000)]);
     await running.call("faults.end", {});
     // Without retries, the queues need this long to drain.

@@ -11,14 +11,7 @@ const lightcone = ({ address }: TestNode, ...args: string[]) =>
 async function start(count: number, ...flags: string[]) {
   const cluster = new TestCluster();
   onTestFinished(() => cluster.end());
-  const nodes = await cluster.startMany(count, { flags: ["--on-terminate=stay", patient, ...flags] });
-  for (const node of nodes) {
-    await eventually("a settled ring", async () => {
-      const { body } = await node.request("GET", "/api/v1/topology");
-      return body["settled"] === true && (await node.ring()).length === count;
-    });
-  }
-  return nodes;
+  return cluster.startMany(count, { flags: ["--on-terminate=stay", patient, ...flags] });
 }
 
 it("lets only as many simultaneous decommissions begin as the replication factor allows", async () => {
