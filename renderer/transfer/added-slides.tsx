@@ -40,6 +40,8 @@ export function AddedSlides(props: {
   readonly children: string;
   readonly isWide?: boolean;
   readonly only?: number | undefined;
+  /** The user has asked for slides, which come later. The dialog grows now, so that no field moves under the pointer then. */
+  readonly onAsk: () => void;
 }) {
   const hasSlides = useAnnotations(({ deck }) => deck.slides.length > 0);
   const offers = ["slides.suggest", "slides.steps"]
@@ -50,7 +52,14 @@ export function AddedSlides(props: {
       <EmptyState
         title="There are no slides yet"
         action={offers.map(({ label, problem, run }) => (
-          <Button key={label} problem={problem} onClick={run}>
+          <Button
+            key={label}
+            problem={problem}
+            onClick={() => {
+              props.onAsk();
+              run();
+            }}
+          >
             {label}
           </Button>
         ))}

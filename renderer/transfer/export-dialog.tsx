@@ -66,6 +66,12 @@ interface Choices {
   readonly run: (() => Promise<unknown>) | null;
 }
 
+/** Whether the user has asked for slides in this dialog. */
+interface AskedSlides {
+  readonly isAwaited: boolean;
+  readonly onAsk: () => void;
+}
+
 /** An entry of the list of formats. */
 type Offer = Format & { readonly id: string; readonly episodes?: EpisodesWish } & (
     | { readonly format: PictureFormatName; readonly isSlides: true }
@@ -151,8 +157,10 @@ export function ExportDialog(request: ExportRequest) {
   const [offers] = useState(() => (episode === undefined ? offersOf(labStore.getState().isSite) : rowOffers));
   const [offer, setOffer] = useState(offers.find((each) => isAsked(each, request)) ?? offers[0]!);
   const forEpisodes = useEpisodeChoices(episode);
-  const forSlides = useSlideChoices();
-  const forEvents = useEventChoices(rows);
+  const [isAwaited, setAwaited] = useState(false);
+  const slides = { isAwaited, onAsk: () => setAwaited(true) };
+  const forSlides = useSlideChoices(slides);
+  const forEvents = useEventChoices(rows, slides);
   const forScreen = useScreenChoices();
   const title = useTitleField();
   const choicesOf = (): Choices => {
@@ -251,7 +259,7 @@ function useScreenChoices(): Choices {
   };
 }
 
-function useSlideChoices(): (format: PictureFormatName) => Choices {
+function useSlideChoices({ isAwaited, onAsk }: AskedSlides): (format: PictureFormatName) => Choices {
   const [slide, setSlide] = useState<number | undefined>();
   const [isWide, setWide] = useState(false);
   const [added, recorded] = [useAddedSlides(), useSlides((state) => state.recorded?.deck.slides)];
@@ -265,13 +273,13 @@ function useSlideChoices(): (format: PictureFormatName) => Choices {
   return (format) => ({
     run: slides.length === 0 ? null : () => saveAs(format),
     below: isAdded && (
-      <AddedSlides isWide={isWide} only={slide}>
+      <AddedSlides isWide={isWide} only={slide} onAsk={onAsk}>
         “Add as a slide” keeps what is on screen. You can also begin with suggested slides, and edit them.
       </AddedSlides>
     ),
-    isLarge: added.length > 0,
+    isLarge: added.length > 0 || isAwaited,
     takesTitle: isAdded,
-    fields: slides.length > 0 && (
+    fields: (slides.length > 0 || isAwaited) && (
       <>
         <SelectField
           label="Slides"
@@ -290,7 +298,10 @@ function useSlideChoices(): (format: PictureFormatName) => Choices {
 }
 
 /** Until the person chooses, a diagram shows the selection, and every other format the whole session. */
-function useEventChoices(rows: ExportRequest["rows"]): (format: FormatName) => Choices {
+function useEventChoices(
+  rows: ExportRequest["rows"],
+  { isAwaited, onAsk }: AskedSlides,
+): (format: FormatName) => Choices {
   const [parts] = useState(() => partsOf(labStore.getState(), rows));
   const [chosen, choose] = useState(rows === undefined ? null : 0);
   const [withMembership, setMembership] = useState<boolean | null>(null);
@@ -361,8 +372,10 @@ function useEventChoices(rows: ExportRequest["rows"]): (format: FormatName) => C
     );
     const run = () => exportSession(format, part, save, { widthCm });
     if (format !== "html" || isWritten) return { run, fields, actions };
-    const below = <AddedSlides>Without slides, the page starts from what is on screen.</AddedSlides>;
-    return { run, fields, actions, below, isLarge: hasSlides, takesTitle: true };
+    const below = (
+      <AddedSlides onAsk={onAsk}>Without slides, the page starts from what is on screen.</AddedSlides>
+    );
+    return { run, fields, actions, below, isLarge: hasSlides || isAwaited, takesTitle: true };
   };
 }
 

@@ -74,8 +74,18 @@ it("exports the ticked rows, a row alone as Mermaid, suggested slides, and a pag
   await openDialog("Slides…");
   await dialog().getByText("There are no slides yet").waitFor();
   expect(await submit().isDisabled()).toBe(true);
-  await dialog().getByRole("button", { name: "Suggest slides" }).click();
+  // The slides come in a later task, when the user may be pointing at a field.
+  const titleAfterClick = await dialog()
+    .getByRole("button", { name: "Suggest slides" })
+    .evaluate(async (button: HTMLElement) => {
+      const title = button.closest("dialog")!.querySelector("input")!;
+      button.click();
+      await Promise.resolve();
+      const { x, y, width, height } = title.getBoundingClientRect();
+      return { x, y, width, height };
+    });
   await preview.getByText("Bob").first().waitFor();
+  expect(await dialog().getByLabel("Title").boundingBox()).toEqual(titleAfterClick);
   const slides = await readPdf(readFileSync(await downloaded()));
   const { session } = await real.running.state();
   const { deck } = await real.running.call("annotations.get", { session: session.id });
