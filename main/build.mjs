@@ -7,7 +7,8 @@
 // Every command of a checkout begins here, so what only a build needs is loaded later.
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { pathToFileURL } from "node:url";
+import "./node-version.mjs";
 import { digestsOf, filesIn, glanceOf } from "./build-sources.mjs";
 
 /** Each part is a mode of vite.config.ts, and a folder of `dist`. */
@@ -110,17 +111,29 @@ async function vite(root, mode, outDir) {
   const words = ["--mode", mode, "--outDir", outDir, "--configLoader", "native", "--logLevel", "error"];
   // Vite's lock would refuse a second build of the same part, although each has its own folder.
   words.push("--bypass-lock");
-  const child = spawn(process.execPath, [join(root, "main", "node.mjs"), "vite", "build", ...words], {
+  const child = spawn(process.execPath, [import.meta.filename, "build", ...words], {
     cwd: root,
     // A build that the tests begin is the same: with their own setting, it would hold the slow React for developers.
     env: { ...process.env, NODE_ENV: "production" },
-    // The fourth pipe carries no data. It closes when this process ends in any way (see node.mjs).
+    // The fourth pipe carries no data. It closes when this process ends in any way (see `becomeVite`).
     stdio: ["ignore", "ignore", "pipe", "ipc"],
   });
   let errors = "";
   child.stderr.setEncoding("utf8").on("data", (text) => (errors += text));
   const code = await new Promise((resolve) => child.on("close", resolve));
   return { code: code ?? 1, errors };
+}
+
+/** The process that `vite` starts. It ends when the start that needed the build was killed. */
+async function becomeVite(root) {
+  process.on("disconnect", () => process.exit(1));
+  process.channel.unref();
+  const command = join(root, "node_modules", "vite", "bin", "vite.js");
+  if (!existsSync(command)) {
+    say('vite is not installed here: run "npm ci" first.');
+    process.exit(2);
+  }
+  await import(pathToFileURL(command).href);
 }
 
 /**
@@ -215,6 +228,8 @@ function attempt(act) {
   }
 }
 
-// For `npm run build`, which `npm pack` also runs.
-const itself = fileURLToPath(import.meta.url);
-if (process.argv[1] === itself) await ensureBuilt(dirname(dirname(itself)));
+// Without arguments, this is `npm run build`, which `npm pack` also runs.
+if (import.meta.main) {
+  const root = dirname(import.meta.dirname);
+  await (process.argv[2] === "build" ? becomeVite(root) : ensureBuilt(root));
+}

@@ -14,7 +14,7 @@ if (env.npm_lifecycle_event === "postpack") setPrepareScript(true);
 else {
   const isGlobal = env.npm_config_global === "true" || env.npm_config_location === "global";
   if (isGlobal && !existsSync(join(root, "node_modules", "vite"))) installPackages();
-  run(process.execPath, [join(root, "main", "node.mjs"), "main/build.mjs"]);
+  run(process.execPath, [join(root, "main", "build.mjs")]);
   if (isGlobal && isCloneAboutToBePacked()) undoLink();
   if (env.npm_lifecycle_event === "prepack") setPrepareScript(false);
 }

@@ -7,7 +7,6 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import "./node-version.mjs";
-import "./closed-terminal.mjs";
 import "./end-with-npm.mjs";
 
 const root = dirname(import.meta.dirname);

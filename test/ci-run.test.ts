@@ -8,7 +8,7 @@ import { shellWord } from "../main/files/path.ts";
 import manifest from "../package.json" with { type: "json" };
 
 const root = join(import.meta.dirname, "..");
-const vitest = `node ${shellWord(join(root, "main/node.mjs"))} vitest run --configLoader native`;
+const vitest = `node ${shellWord(join(root, "node_modules/vitest/vitest.mjs"))} run --configLoader native`;
 
 /** Each script that is not given passes. */
 function projectWith(scripts: Record<string, string>, files: Record<string, string> = {}) {

@@ -30,7 +30,11 @@ const image = process.env["ENGINES_IMAGE"] ?? buildImage(root);
 const dir = mkdtempSync(join(tmpdir(), "lightcone-engines-"));
 chmodSync(dir, 0o755);
 try {
-  const vitest = [join(root, "main/node.mjs"), "vitest", "run", "--config=test/engines/vitest.config.ts"];
+  const vitest = [
+    join(root, "node_modules/vitest/vitest.mjs"),
+    "run",
+    "--config=test/engines/vitest.config.ts",
+  ];
   process.exitCode = await runInSandbox(dir, image, [process.execPath, ...vitest, ...process.argv.slice(2)]);
 } finally {
   if (process.env["KEEP"] === undefined) rmSync(dir, { recursive: true, force: true });

@@ -87,7 +87,7 @@ import { cpSync, existsSync, writeFileSync } from "node:fs";
 const gate = ${JSON.stringify(gate)};
 ${finishedBuild}
 export default ({ mode }) => ({
-  build: { ssr: "main/closed-terminal.mjs" },
+  build: { ssr: "main/node-version.mjs" },
   plugins: [{ name: "gate", async buildStart() {
     if (existsSync(gate)) writeFileSync(gate + "/" + process.pid, "");
     while (existsSync(gate)) await new Promise((resolve) => setTimeout(resolve, 20));

@@ -2,7 +2,7 @@
  * Runs ./first-steps.ts with an installed command, for .ci/install and .ci/packages. With WORDS, it runs only the steps
  * whose line contains them.
  *
- *   node main/node.mjs test/packaging/main.ts COMMAND [WORDS]
+ *   node test/packaging/main.ts COMMAND [WORDS]
  */
 import { resolve } from "node:path";
 import { messageOf } from "../../shared/text/phrases.ts";

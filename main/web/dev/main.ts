@@ -1,6 +1,7 @@
 /** `npm run dev`: the command `lightcone lab`, whose window comes from Vite's development server. */
 import { resolve, sep } from "node:path";
 import { parseArgs } from "node:util";
+import "../../end-with-npm.mjs";
 import { defaultDataDir } from "../../lab/data-dir.ts";
 import { tell } from "../../terminal/print.ts";
 import { announcedLab } from "../running.ts";

@@ -1,7 +1,7 @@
 /**
  * Repeats cases of the table side by side, and prints how often each got its verdict. Ends with 0 if all always did.
  *
- * `node main/node.mjs test/broken/systems/main.ts [pattern…]` takes the cases whose title matches a pattern.
+ * `node test/broken/systems/main.ts [pattern…]` takes the cases whose title matches a pattern.
  * - `--verdict valid`: only the cases that want this verdict.
  * - `--times 20`: so many runs of each, with the seeds 1, 2, 3 and so on.
  * - `--busy 2`: so many threads spin meanwhile.

@@ -1,4 +1,4 @@
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -121,30 +121,3 @@ describe.skipIf(skipped(process.platform === "win32", "Windows has no such signa
     expect(await ended).toMatchObject({ code: null });
   });
 });
-
-it.skipIf(process.platform === "win32")(
-  "the launcher keeps the exit code after its terminal was closed",
-  () => {
-    const script = join(temporaryDir(), "wait.mjs");
-    writeFileSync(
-      script,
-      'process.on("SIGTERM", () => process.exit(0)); console.log("up"); setTimeout(() => {}, 1e5);',
-    );
-    const inTerminal = `
-import os, subprocess, sys
-terminal, device = os.openpty()
-launcher = subprocess.Popen(sys.argv[1:], stdin=device, stdout=device, stderr=device)
-os.read(terminal, 100)
-os.close(terminal)
-launcher.terminate()
-print(launcher.wait())`;
-    const { stdout } = spawnSync("python3", [
-      "-c",
-      inTerminal,
-      process.execPath,
-      join(main, "node.mjs"),
-      script,
-    ]);
-    expect(String(stdout)).toBe("0\n");
-  },
-);

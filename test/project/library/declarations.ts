@@ -52,7 +52,7 @@ export function declarationsOf(entries: readonly Entry[]): Map<string, Declared>
 }
 
 function formatted(text: string): string {
-  const format = [join(root, "main", "node.mjs"), "oxfmt", "--stdin-filepath=types.d.ts"];
+  const format = [join(root, "node_modules", "oxfmt", "bin", "oxfmt"), "--stdin-filepath=types.d.ts"];
   return execFileSync(process.execPath, format, { input: text, encoding: "utf8", cwd: root });
 }
 

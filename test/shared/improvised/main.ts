@@ -1,5 +1,5 @@
 /**
- * Counts what the checks find in improvised sessions: `node main/node.mjs test/shared/improvised/main.ts 1-50 labels`.
+ * Counts what the checks find in improvised sessions: `node test/shared/improvised/main.ts 1-50 labels`.
  *
  * A session is drawn from a seed: 3 to 16 nodes, long keys and values, a load, and overlapping faults. The checks
  * compare the outline, each row's pictures and explanation, and the exported pages with the plain events, and share no

@@ -1,7 +1,7 @@
 /**
  * Plays what-ifs of the shipped lessons, and prints their links, their headlines, their reasons and what the checks find.
  *
- *     node main/node.mjs test/shared/what-ifs/main.ts --lessons 48,49 --match crash:B --sample 5 --png out/what-ifs
+ *     node test/shared/what-ifs/main.ts --lessons 48,49 --match crash:B --sample 5 --png out/what-ifs
  *
  * `--match` is a regular expression for the link. `--each` draws so many from each lesson, and `--sample` so many from
  * all, both by `--seed`. `--stack` adds a second what-if to each, by a click in its changed run.

@@ -117,11 +117,8 @@ describe.skipIf(skipped(process.platform === "win32", "Windows has no such signa
       expect(leftovers(lab.dataDir)).toEqual([]);
     });
 
-    it.each([
-      ["start", `"${join(main, "node.mjs")}" main/start.mjs`],
-      ["npx", `"${start}"`],
-    ])("the end of the shell that npm started it in is its own (%s)", async (event, script) => {
-      const line = `npm_lifecycle_event=${event} "${process.execPath}" ${script} "$@"; exit`;
+    it("the end of the shell that npm started it in is its own", async () => {
+      const line = `npm_lifecycle_event=start "${process.execPath}" "${start}" "$@"; exit`;
       const lab = new LabCommand(temporaryDir(), [], ["sh", "-c", line, "sh"]);
       const { lab: pid, nodes } = await lab.running();
       lab.child.kill("SIGTERM");
@@ -135,11 +132,7 @@ describe.skipIf(skipped(process.platform === "win32", "Windows has no such signa
       SIGKILL: (pid: number) => process.kill(pid, "SIGKILL"),
     };
     it.each(Object.entries(endings))("%s leaves no process, not even a paused node", async (signal, end) => {
-      const lab = new LabCommand(
-        temporaryDir(),
-        [],
-        [process.execPath, join(main, "node.mjs"), "main/start.mjs"],
-      );
+      const lab = new LabCommand(temporaryDir(), [], [process.execPath, start]);
       const { lab: pid, nodes } = await lab.running();
       expect(lab.call("node.pause", '{"node":"node-2"}').status).toBe(0);
       end(lab.child.pid!);
