@@ -1,16 +1,15 @@
 /**
  * Scenario, seed and version determine a run. So a known seed may change its trace only together with the version.
  *
- * Each version has a file with the hashes of the traces. The scenarios are written here, and never change.
+ * ./known-seeds.json has the hashes of the traces, and their version. `UPDATE=1` rewrites it only for another version.
  */
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { nativeHasher } from "../../main/scenario/native-hasher.ts";
 import { Cache } from "../../shared/memoise.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
-import { hasNoHistory, rewrittenFiles } from "./history.ts";
 
 const scenarios = {
   eventual: `
@@ -36,9 +35,9 @@ calm: 2s`,
 };
 const seeds = [1, 2, 3, 4];
 
-const folder = join(import.meta.dirname, "known-seeds");
-const read = (path: string) => JSON.parse(readFileSync(path, "utf8")) as Record<string, string>;
-const version = read(join(import.meta.dirname, "..", "..", "package.json"))["version"]!;
+const read = (path: string) => JSON.parse(readFileSync(path, "utf8")) as { version: string; hashes?: object };
+const file = join(import.meta.dirname, "known-seeds.json");
+const { version } = read(join(import.meta.dirname, "..", "..", "package.json"));
 const advice = "see “When the version must change” in CONTRIBUTING.md";
 
 function hashes(): Record<string, string> {
@@ -53,20 +52,16 @@ function hashes(): Record<string, string> {
 }
 
 it("known seeds give the traces that are recorded for this version", () => {
-  const path = join(folder, `${version}.json`);
   const now = hashes();
-  if (process.env["UPDATE"] && !existsSync(path)) writeFileSync(path, `${JSON.stringify(now, null, 2)}\n`);
-  expect(existsSync(path), `No traces are recorded for ${version}: ${advice}`).toBe(true);
-  expect(now, `A seed gives another trace, so ${version} must be raised: ${advice}`).toEqual(read(path));
+  if (process.env["UPDATE"] && read(file).version !== version)
+    writeFileSync(file, `${JSON.stringify({ version, hashes: now }, null, 2)}\n`);
+  const recorded = read(file);
+  expect(recorded.version, `No traces are recorded for ${version}: ${advice}`).toBe(version);
+  expect(now, `A seed gives another trace, so ${version} must be raised: ${advice}`).toEqual(recorded.hashes);
 });
 
 it("a trace does not depend on what earlier runs have left in the caches", () => {
   const alwaysEmpty = vi.spyOn(Cache.prototype, "of").mockImplementation((_name, compute) => compute());
   onTestFinished(() => alwaysEmpty.mockRestore());
-  expect(hashes()).toEqual(read(join(folder, `${version}.json`)));
-});
-
-it.skipIf(hasNoHistory())("the hashes of a version are those that were first committed for it", () => {
-  expect(readdirSync(folder)).toContain(`${version}.json`);
-  expect(rewrittenFiles(folder), `These files were rewritten: ${advice}`).toEqual([]);
+  expect(hashes()).toEqual(read(file).hashes);
 });

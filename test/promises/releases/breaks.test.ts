@@ -5,11 +5,12 @@ import { join } from "node:path";
 import { Command, Option } from "commander";
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
+import { readBaseline } from "./baseline.ts";
 import { breaksBetween } from "./breaks.ts";
 import { readCommand } from "./read/commands.ts";
 import { readSchema, type Schema } from "./read/schemas.ts";
 import { readTypes } from "./read/types.ts";
-import { releasedSurface, type Surface, SurfaceBuilder } from "./surface.ts";
+import { type Surface, SurfaceBuilder } from "./surface.ts";
 
 function built(read: (builder: SurfaceBuilder) => void): Surface {
   const builder = new SurfaceBuilder();
@@ -18,7 +19,7 @@ function built(read: (builder: SurfaceBuilder) => void): Surface {
 }
 
 describe("of a real release", () => {
-  const release = releasedSurface("0.4.0");
+  const release = readBaseline<Surface>("surface").content;
 
   it("finds nothing in the same surface", () => expect(breaksBetween(release, release)).toEqual([]));
 

@@ -18,9 +18,6 @@
  * | `[string]`, `[key]` | any other field, and the limits of its name |
  * | `(1)`, `()` | of a function: a parameter, and the result |
  */
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import { parse, stringify } from "yaml";
 
 export type Shape = Record<string, string>;
 
@@ -72,16 +69,3 @@ export class SurfaceBuilder {
 /** A field of a shape, for people: `LabState.nodes[].status`, `lightcone hunt --seeds`. */
 export const placeOf = (shape: string, field: string): string =>
   shape + (/^[[(]/.test(field) ? "" : /^-|[ /]/.test(field) ? " " : ".") + field;
-
-export const surfacesFolder = join(import.meta.dirname, "surfaces");
-
-export const textOf = (surface: Surface): string => stringify(surface, { lineWidth: 0 });
-
-/** The oldest first. */
-export const releaseNames = (): string[] =>
-  readdirSync(surfacesFolder)
-    .toSorted(new Intl.Collator("en", { numeric: true }).compare)
-    .map((file) => file.replace(/\.yaml$/, ""));
-
-export const releasedSurface = (name: string): Surface =>
-  parse(readFileSync(join(surfacesFolder, `${name}.yaml`), "utf8")) as Surface;

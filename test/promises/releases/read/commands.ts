@@ -1,36 +1,18 @@
 /** Reads the commands of a release from commander, and their exit codes from real runs. */
 import { spawnSync } from "node:child_process";
-import { existsSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { type Argument, Command, type Option } from "commander";
+import type { Argument, Command, Option } from "commander";
 import { defaultDataDir } from "../../../../main/lab/data-dir.ts";
 import { oneOf, type Shape, type SurfaceBuilder } from "../surface.ts";
-
-export async function programOf(root: string): Promise<Command> {
-  const file = join(root, "main", "cli", "program.ts");
-  if (existsSync(file))
-    return (
-      (await import(pathToFileURL(file).href)) as { lightconeProgram(): Command | Promise<Command> }
-    ).lightconeProgram();
-  // The first release makes its program where it parses the arguments.
-  const { promise, resolve } = Promise.withResolvers<Command>();
-  Command.prototype.parseAsync = function (this: Command) {
-    resolve(this);
-    return promise;
-  };
-  await import(pathToFileURL(join(root, "main", "cli", "main.ts")).href);
-  return promise;
-}
 
 export function readCommand(builder: SurfaceBuilder, name: string, command: Command): string {
   return builder.add(name, () => {
     const shape: Shape = {};
     const add = (field: string, isRequired: boolean, type: string, from: Option | Argument) => {
       shape[isRequired ? field : `${field}?`] = type;
-      // The first releases show the number of this machine's cores.
-      if (from.defaultValue !== undefined && field !== "--jobs")
-        shape[`${field} =`] = defaultOf(from.defaultValue);
+      if (from.defaultValue !== undefined) shape[`${field} =`] = defaultOf(from.defaultValue);
     };
     for (const [at, argument] of command.registeredArguments.entries())
       add(`argument ${at + 1}`, argument.required, valuesOf(argument), argument);
@@ -86,11 +68,11 @@ const historyThatReads = (value: string): string =>
 
 /** One run for each of the codes 0, 1 and 2. `folder` is for scratch files. */
 export function readExitCodes(root: string, folder: string): Shape {
-  // Since the command is one bundle, its entry runs only after a build.
+  // The command's own entry runs only after a build.
   const bundle = join(root, "main", "cli", "bundle.ts");
-  const entry = existsSync(bundle) ? join(folder, "lightcone.mjs") : join(root, "main", "cli", "main.ts");
+  const entry = join(folder, "lightcone.mjs");
   const start = `import { runCommandLine } from "${pathToFileURL(bundle).href}";\nawait runCommandLine();\n`;
-  writeFileSync(join(folder, "lightcone.mjs"), start);
+  writeFileSync(entry, start);
   writeFileSync(join(folder, "valid.jsonl"), historyThatReads("a"));
   writeFileSync(join(folder, "invalid.jsonl"), historyThatReads("b"));
   const lines = ["valid.jsonl", "invalid.jsonl", "missing.jsonl", "valid.jsonl --no-such-flag"];

@@ -12,19 +12,18 @@ import {
   type Type,
   TypeFlags,
 } from "typescript/sync";
+import { root } from "../manifest.ts";
 import { anyOf, placeOf, type Shape, type SurfaceBuilder } from "../surface.ts";
 
 /** No signature shows that programs get these: `Lab.call` looks them up by name, and a driver gets its `lab`. */
 const givenTypes = ["CommandResults", "LabEvents", "DriverLab"];
 
-/** `files` are by the name under which programs import them. With `only`, other exports are left out. */
+/** `files` are by the name under which programs import them. */
 export function readTypes(
   builder: SurfaceBuilder,
   files: Readonly<Record<string, string>>,
   folder: string,
-  only?: readonly string[],
 ): void {
-  const root = join(import.meta.dirname, "../../../..");
   const compilerOptions = { types: ["node"], typeRoots: [join(root, "node_modules", "@types")] };
   writeFileSync(
     join(folder, "tsconfig.json"),
@@ -37,7 +36,7 @@ export function readTypes(
     const { surface } = builder;
     for (const [entry, file] of Object.entries(files)) {
       const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)!)!);
-      for (const symbol of byName(exported).filter(({ name }) => only?.includes(name) ?? true)) {
+      for (const symbol of byName(exported)) {
         const { name, flags } = symbol;
         const isValue = (flags & SymbolFlags.Value) !== 0;
         const type = isValue ? checker.getTypeOfSymbol(symbol) : checker.getDeclaredTypeOfSymbol(symbol);

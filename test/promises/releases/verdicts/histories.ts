@@ -1,4 +1,4 @@
-/** Histories that every release is asked about. Recorded verdicts refer to them by name, so add, but never change. */
+/** The histories whose verdicts the baseline records. It refers to them by name, so change them only for a release. */
 
 /** One operation. `request` and `reply` are further fields of its two lines. */
 const call = (f: string, value: unknown, answer = value, request = {}, reply = {}): object[] => [

@@ -1,5 +1,5 @@
 /** The files on which verdicts are compared, and the command line for each. */
-import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { histories } from "./histories.ts";
@@ -23,8 +23,6 @@ export interface RecordedVerdicts {
   readonly outcomes: Record<string, Outcome>;
   readonly files: Files;
 }
-
-export const recordedFolder = join(import.meta.dirname, "recorded");
 
 const storedSession = join(import.meta.dirname, "../../../main/sessions/old/0.1.0.lightcone");
 const scenariosMax = 3;
@@ -63,8 +61,7 @@ export function writeInputs(folder: string, others: Files): void {
 
 /** The histories in a release's manual, and its shortest shipped scenarios that check a history of the store. */
 export function readOwnInputs(root: string): Inputs {
-  const page = join(root, "docs", "histories.md");
-  const manual = existsSync(page) ? readFileSync(page, "utf8") : "";
+  const manual = readFileSync(join(root, "docs", "histories.md"), "utf8");
   const examples = [...manual.matchAll(/```(jsonl|edn) \w+ (.+)\n([^`]+)```/g)].map(
     ([, format, flags, text], index) => {
       const name = `manual-${index + 1}.${format}`;

@@ -1,69 +1,53 @@
-/** Today's commands give the verdicts and exit codes that each release gave. ./main.ts has recorded those. */
+/** Today's commands give the verdicts and exit codes of the last release, or docs/upgrading.md has the step. */
 import { execFile } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { promisify } from "node:util";
 import { beforeAll, expect, it } from "vitest";
-import { parse } from "yaml";
 import { textOfFile } from "../../../docs/guides/guide.ts";
-import { hasNoHistory, rewrittenFiles } from "../../../project/history.ts";
-import { releaseNames } from "../surface.ts";
-import { type Outcome, recordedFolder, type RecordedVerdicts } from "./inputs.ts";
+import { readBaseline } from "../baseline.ts";
+import { mismatchedSteps } from "../upgrade-steps.ts";
+import type { Outcome, RecordedVerdicts } from "./inputs.ts";
 
-/** Verdicts that a release has changed on purpose. Only earlier releases are excused. */
-const corrections = [
-  {
-    command: "check only-writes.jsonl --model register",
-    since: "0.1.0-2-139d98c",
-    note: "A history of writes alone is unknown",
-  },
-  {
-    command: "check count-answers-200.jsonl --model counter",
-    since: "0.5.0",
-    note: "a counter's value is impossible",
-  },
-];
-
-const names = readdirSync(recordedFolder).map((file) => basename(file, ".yaml"));
-const order = releaseNames();
+const baseline = readBaseline<RecordedVerdicts>("verdicts");
 
 /** A refused input may be accepted later, and an open verdict may be decided. */
-function promisedOutcomes(name: string, { outcomes }: RecordedVerdicts): Record<string, Outcome> {
-  const excused = corrections.filter(({ since }) => order.indexOf(name) < order.indexOf(since));
-  const promised: Record<string, Outcome> = {};
-  for (const [line, outcome] of Object.entries(outcomes)) {
-    if (outcome.verdict === null || excused.some(({ command }) => command === line)) continue;
-    if (outcome.verdict !== "unknown") promised[line] = outcome;
-    // The rule of this release has become a flag.
-    if (name === "0.5.0" && line.startsWith("check")) promised[`${line} --require-evidence`] = outcome;
-  }
-  return promised;
-}
+const promised = Object.entries(baseline.content.outcomes).filter(
+  ([, { verdict }]) => verdict !== null && verdict !== "unknown",
+);
 
-const releases = names.map((name, index) => {
-  const recorded = parse(readFileSync(join(recordedFolder, `${name}.yaml`), "utf8")) as RecordedVerdicts;
-  return { name, index, files: recorded.files, promised: promisedOutcomes(name, recorded) };
-});
+const inWords = ({ verdict, exitCode }: Outcome): string =>
+  `${verdict ?? "refused"} with exit code ${exitCode}`;
 
-let today: Record<string, Outcome>[];
+const breaksIn = (outcomes: Record<string, Outcome>): string[] =>
+  promised.flatMap(([line, outcome]) => {
+    const [was, is] = [inWords(outcome), inWords(outcomes[line]!)];
+    return was === is ? [] : `${line} was ${was}, and is ${is} now`;
+  });
+
+let today: Record<string, Outcome>;
 beforeAll(async () => {
-  const inputs = releases.map(({ files, promised }) => ({ files, commands: Object.keys(promised) }));
   const running = promisify(execFile)(process.execPath, [join(import.meta.dirname, "main.ts"), "--repeat"]);
-  running.child.stdin!.end(JSON.stringify(inputs));
+  const commands = promised.map(([line]) => line);
+  running.child.stdin!.end(JSON.stringify({ files: baseline.content.files, commands }));
   today = JSON.parse((await running).stdout) as typeof today;
 });
 
-it.each(releases)("keeps the verdicts and exit codes of $name", ({ index, promised }) => {
-  const verdicts = Object.values(promised).map(({ verdict }) => verdict);
+it("each change of the last release's verdicts has its upgrade step", () => {
+  const verdicts = promised.map(([, { verdict }]) => verdict);
   expect(verdicts).toEqual(expect.arrayContaining(["valid", "invalid", "holds"]));
-  expect(today[index], "A true verdict stays: put a stricter rule behind a flag").toEqual(promised);
+  expect(
+    mismatchedSteps(baseline, breaksIn(today), textOfFile("docs/upgrading.md")),
+    "A true verdict stays. Correct a wrong one under the default settings, and give users an upgrade step. Do not edit the baseline",
+  ).toEqual([]);
 });
 
-it.each(corrections)("the correction of “$command” has its note", ({ note }) => {
-  expect(textOfFile("docs/upgrading.md")).toContain(note);
-});
-
-it.skipIf(hasNoHistory())("each release has its verdicts as they were first committed", () => {
-  expect(names.toSorted(), "`npm run verdicts` records a release").toEqual(order.toSorted());
-  expect(rewrittenFiles(recordedFolder), "A release does not change: restore these files").toEqual([]);
+it.each<[Outcome, string]>([
+  [{ verdict: "valid", exitCode: 1 }, "valid with exit code 1"],
+  [{ verdict: "invalid", exitCode: 0 }, "invalid with exit code 0"],
+  [{ verdict: null, exitCode: 2 }, "refused with exit code 2"],
+])("finds a stale read that gets %j", (outcome, words) => {
+  const line = "check stale.jsonl --model register";
+  expect(breaksIn({ ...baseline.content.outcomes, [line]: outcome })).toEqual([
+    `${line} was invalid with exit code 1, and is ${words} now`,
+  ]);
 });
