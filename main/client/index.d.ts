@@ -399,11 +399,10 @@ export type LabErrorCode =
   | "unknown_node"
   | "unknown_session"
   | "unreachable"
-  | "unsupported_format"
   | "wrong_state";
 
 /**
- * Tells failures of one code apart. Programs rely on the code of each failure, so a new distinction goes here.
+ * Tells failures of one code apart, for programs that handle them differently.
  *
  * "unsupported_format", with "bad_input": a file of an import is of a kind that is not read. The message names the kind.
  * "history_file", with "bad_session_file": the file is a history of operations, which `lightcone check` reads.

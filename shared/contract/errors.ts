@@ -14,8 +14,6 @@ export const labErrorCodes = [
   "bad_session_file",
   /** A newer version of Lightcone has written the data. */
   "newer_version",
-  /** Only 0.4.0 returns this code; it is a `reason` now. It stays so that programs which name it compile. */
-  "unsupported_format",
   /** A port that the lab needs is taken. */
   "port_in_use",
   /** A node could not start, or could not leave. */
@@ -38,7 +36,7 @@ export const labErrorCodes = [
 export type LabErrorCode = (typeof labErrorCodes)[number];
 
 /**
- * Tells failures of one code apart. Programs rely on the code of each failure, so a new distinction goes here.
+ * Tells failures of one code apart, for programs that handle them differently.
  *
  * "unsupported_format", with "bad_input": a file of an import is of a kind that is not read. The message names the kind.
  * "history_file", with "bad_session_file": the file is a history of operations, which `lightcone check` reads.
