@@ -1,7 +1,6 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { configDefaults, defineConfig } from "vitest/config";
-import { BudgetReporter } from "./test/budget/reporter.ts";
 import { builtWithoutElectron, loadedByNode } from "./test/loaded-by-node.ts";
 import { projectsOf } from "./test/projects.ts";
 import { ShortReporter } from "./test/reporter.ts";
@@ -9,8 +8,9 @@ import { SmallFirstSequencer } from "./test/sequencer.ts";
 import { filesOf, hasSweep } from "./test/suites.ts";
 import { workerFlags as execArgv } from "./test/v8-flags.ts";
 
-/** `.ci/run` runs the sweeps apart, with all their cases, so `quick` does not repeat their samples. */
-const quickFiles = filesOf("quick").filter((file) => process.env["SWEEPS"] !== "apart" || !hasSweep(file));
+const quick = filesOf("quick");
+const inProcess = filesOf("in-process");
+const sample = { execArgv, env: { SWEEPS: "sample" } };
 
 /** Tests of processes often wait, so two cores have room for a third file. */
 const ofProcesses = { execArgv, maxWorkers: 3, sequence: { groupOrder: 1 } };
@@ -21,13 +21,9 @@ const isShuffled = process.argv.some((word) => word.startsWith("--sequence.shuff
 export default defineConfig({
   test: {
     globalSetup: ["test/setup.ts"],
-    reporters: [
-      new BudgetReporter(),
-      new ShortReporter(),
-      ...configDefaults.reporters.filter((name) => name === "github-actions"),
-    ],
+    reporters: [new ShortReporter(), ...configDefaults.reporters.filter((name) => name === "github-actions")],
     sequence: isShuffled ? {} : { sequencer: SmallFirstSequencer },
-    setupFiles: ["test/fixed-seed.ts", "test/budget/setup.ts"],
+    setupFiles: ["test/fixed-seed.ts"],
     env: {
       // Every process and thread that a test starts uses the bytecode of the earlier ones, whatever its TMPDIR is.
       NODE_COMPILE_CACHE: join(tmpdir(), "node-compile-cache"),
@@ -41,13 +37,10 @@ export default defineConfig({
     maxWorkers: "100%",
     expect: { poll: { timeout: 60_000 } },
     projects: [
-      ...projectsOf("quick", quickFiles, { execArgv, env: { SWEEPS: "sample" } }),
-      // `.ci/run` gives these the lowest priority, so they may wait long for a core.
-      ...projectsOf("sweeps", filesOf("sweeps"), {
-        execArgv,
-        testTimeout: 1_800_000,
-        hookTimeout: 1_800_000,
-      }),
+      ...projectsOf("quick", quick, sample),
+      ...projectsOf("in-process", inProcess, sample),
+      ...projectsOf("listed", filesOf("listed"), ofProcesses),
+      ...projectsOf("sweeps", [...quick, ...inProcess].filter(hasSweep), { execArgv }),
       ...projectsOf("shipped", filesOf("shipped"), ofProcesses),
       ...projectsOf("real", filesOf("real"), ofProcesses),
       ...projectsOf("browser", filesOf("browser"), ofProcesses),

@@ -16,7 +16,6 @@ import {
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
-import { count } from "./budget/work.ts";
 import { skipped } from "./skipped.ts";
 
 /** With the last one, the pages of a context share their process, and with it their compiled code. */
@@ -35,18 +34,7 @@ export const isBrowserMissing = (): boolean =>
 
 /** A browser of its own. Test files that share their process use ./shared-browser.ts. */
 export async function launchBrowser(moreFlags: readonly string[] = []): Promise<Browser> {
-  count("browser launches");
-  const browser = await launch([...flags, ...moreFlags]);
-  return browser.on("context", (context) =>
-    context.on("page", (page) =>
-      page.on("domcontentloaded", () => count("page loads", Number(!emptyPage.test(page.url())))),
-    ),
-  );
-}
-
-const emptyPage = /^about:|\/nothing$/;
-
-async function launch(args: string[]): Promise<Browser> {
+  const args = [...flags, ...moreFlags];
   const installed = findInstalled();
   if (installed !== null) return chromium.launch({ executablePath: installed, args, timeout });
   if (!canRunPackaged) throw new Error(noBrowser);

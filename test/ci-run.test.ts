@@ -15,7 +15,7 @@ function projectWith(scripts: Record<string, string>, files: Record<string, stri
   const folder = mkdtempSync(join(tmpdir(), "lightcone ci-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   cpSync(join(root, ".ci/run"), join(folder, ".ci/run"));
-  for (const name of ["node_modules", "test/budget"]) mkdirSync(join(folder, name), { recursive: true });
+  mkdirSync(join(folder, "node_modules"));
   const passing = Object.fromEntries(Object.keys(manifest.scripts).map((name) => [name, `echo ran ${name}`]));
   for (const [name, text] of Object.entries({
     "package.json": JSON.stringify({ scripts: { ...passing, ...scripts } }),
@@ -28,8 +28,7 @@ function projectWith(scripts: Record<string, string>, files: Record<string, stri
     writeFileSync(join(folder, name), text, { mode: 0o755 });
 
   const run = (command: string) => {
-    // At the lowest priority, the other test files would starve these stages.
-    const env = { ...process.env, CI_NICE: "1", CI_LIMIT_SECONDS: "150", NODE_OPTIONS: "" };
+    const env = { ...process.env, CI_LIMIT_SECONDS: "150", NODE_OPTIONS: "" };
     const { status, stdout } = spawnSync("bash", ["-c", `${command} 2>&1`], {
       cwd: folder,
       env,
@@ -40,16 +39,6 @@ function projectWith(scripts: Record<string, string>, files: Record<string, stri
   return { folder, run };
 }
 
-/** Runs the same scripts as npm, and starts much faster. For tests of the order of the stages. */
-const quickNpm = `#!/bin/sh
-case $1 in
-  ci) exec node --run prepare ;;
-  test) exec node --run test ;;
-  run) shift 2 && exec node --run "$@" ;;
-esac
-exit 1`;
-
-const from = (file: string) => JSON.stringify(join(root, "test/budget", file));
 const commandsIn = (text: string): string[] => text.match(/(?<=^ {2}repeat: ).*/gm) ?? [];
 
 describe.skipIf(process.platform === "win32")(".ci/run", () => {
@@ -62,7 +51,7 @@ describe.skipIf(process.platform === "win32")(".ci/run", () => {
     const { status, output, summary } = run(".ci/run full");
     expect(status).toBe(1);
     expect(output.match(/(?<=^ran ).*/gm)?.join(" ")).toBe(
-      "prepare test test:shipped test:browser smoke browser lint dead-code test:real test:sweeps test:systems test:core",
+      "prepare lint dead-code test test:in-process test:listed smoke browser test:sweeps test:shipped test:browser test:real test:systems test:core",
     );
     expect(summary).toContain("passed   stores");
     expect(commandsIn(summary)).toEqual([
@@ -73,39 +62,13 @@ describe.skipIf(process.platform === "win32")(".ci/run", () => {
     expect(run(".ci/run sweeps").status).toBe(0);
   });
 
-  it("runs no mutants in the gate, the sweeps beside other stages, and nothing beside the systems", () => {
-    const { run } = projectWith(
-      {
-        "test:broken": "exit 1",
-        "test:real": "touch real",
-        "test:sweeps":
-          "until [ -e real ]; do sleep 0.1; done; sleep 1; [ $(ps -o nice= -p $$) -ge 1 ] && touch sweeps",
-        "test:systems": "test -e sweeps",
-      },
-      { npm: quickNpm },
+  it("runs only the first four stages as the gate, and prints the time and CPU time of each", () => {
+    const { status, summary } = projectWith({ "test:sweeps": "exit 1" }).run(".ci/run");
+    expect(status).toBe(0);
+    const passed = summary.match(/(?<=\dm\d\ds +\d+m\d\ds {2}passed {3}).*/g);
+    expect(passed?.filter((name) => name !== "tools").join(" ")).toBe(
+      "install check quick in-process listed",
     );
-    expect(run("PATH=$PWD:$PATH .ci/run")).toMatchObject({ status: 0 });
-  });
-
-  it("fails a stage whose tests do over a tenth more work than its budget, also in their children", () => {
-    const { run } = projectWith(
-      { "test:sweeps": vitest, "test:real": vitest },
-      {
-        "test/budget/budget.json": JSON.stringify({
-          sweeps: { "node starts": 1, "other starts": 1, "page loads": 100 },
-          real: { "other starts": null, "page loads": 99 },
-        }),
-        "vitest.config.mjs": `import { BudgetReporter } from ${from("reporter.ts")};
-          export default { test: { globals: true, setupFiles: [${from("setup.ts")}], reporters: [new BudgetReporter()] } };`,
-        "lab.cjs": `if (process.argv.length === 2) require("child_process").fork(__filename, ["--node-id=a"]);`,
-        "dear.test.js": `import { execFileSync } from "node:child_process"; import { count } from ${from("work.ts")};
-          it("passes", () => { count("page loads", 110); execFileSync(process.execPath, ["lab.cjs"]); });`,
-      },
-    );
-    const { output, summary } = run(".ci/run sweeps real");
-    expect(output).toMatch(/1 +1 +110 {2}dear\.test\.js/);
-    expect(summary).toMatch(/passed {3}sweeps\n.*FAILED {3}real/);
-    expect(summary).toContain("over its budget: 1 node starts instead of 0, 110 page loads instead of 99.");
   });
 
   it("runs no stage after a failed installation", () => {
@@ -121,9 +84,9 @@ describe.skipIf(process.platform === "win32")(".ci/run", () => {
     expect(summary).toMatch(/NOT RUN {2}stores[^]*time limit of 2 s.* \.ci\/run sweeps stores/);
   });
 
-  it.each(["sweeps", ""])("ends the processes of a stage when `.ci/run %s` is interrupted", async (stage) => {
+  it("ends the processes of a stage when it is interrupted", async () => {
     const { folder, run } = projectWith({ "test:sweeps": "sleep 100 & echo $! > pid; kill $RUN; wait" });
-    expect(run(`RUN=$$ exec .ci/run ${stage}`).summary).toMatch(/STOPPED {2}sweeps[^]*interrupted/);
+    expect(run("RUN=$$ exec .ci/run sweeps").summary).toMatch(/STOPPED {2}sweeps[^]*interrupted/);
     const pid = readFileSync(join(folder, "pid"), "utf8").trim();
     await expect.poll(() => run(`ps -o stat= -p ${pid}`).output.trim()).toMatch(/^$|^Z/);
   });

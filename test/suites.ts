@@ -11,6 +11,7 @@
  */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { inProcessFiles, listedFiles } from "./gate.ts";
 
 const root = join(import.meta.dirname, "..");
 
@@ -18,21 +19,17 @@ const root = join(import.meta.dirname, "..");
 const patterns = {
   /** Many minutes each. They run before a release, and in the nightly workflow. */
   long: ["test/**/*.long.test.ts"],
-  /** Each view of the window in a browser. */
+  /** The gate's tests of processes and pages. */
+  listed: listedFiles,
+  /** The other views of the window in a browser. */
   browser: ["test/**/*.browser.test.ts"],
   /** The wrong systems that run live. A starved load may never meet a mistake, so no other test file runs beside them. */
   systems: ["test/broken/systems/systems.test.ts"],
-  /** Pure code over all shipped lessons and all recorded runs. The sweeps of `quick` run here too, with all their cases. */
-  sweeps: [
-    "test/shared/what-ifs/*.test.ts",
-    "test/assets/{scenarios,slides,retry-storm,zone-outage}.test.ts",
-    "test/promises/{promises,zone-storms}.test.ts",
-    "test/broken/systems/recorded.test.ts",
-    "test/broken/sound.test.ts",
-  ],
   /** `npm test`: the pure code, the stores' contracts, one real run of each kind of node, and a walk through the live lab. */
   quick: [
-    "test/{shared,renderer,project}/**/*.test.ts",
+    "test/shared/*.test.ts",
+    "test/shared/!(what-ifs)/**/*.test.ts",
+    "test/{renderer,project}/**/*.test.ts",
     "test/boundaries.test.ts",
     "test/docs/{manual,reference,words}.test.ts",
     "test/main/kinds/real-runs.test.ts",
@@ -40,9 +37,11 @@ const patterns = {
     "test/main/storage/clocks/vector-clock-store.test.ts",
     "test/main/storage/snapshots/snapshot-store.test.ts",
   ],
-  /** The manual's commands and the packages. A small edit can break them, so they run before the other processes. */
+  /** The gate's other tests: all of the storage, the shipped lessons and recorded runs, and the code of `main`. */
+  "in-process": ["test/main/storage/**/*.test.ts", "test/shared/what-ifs/*.test.ts", ...inProcessFiles],
+  /** The other commands of the manual, and the packages. */
   shipped: ["test/{docs,packaging}/**/*.test.ts"],
-  /** Processes, sockets, files, real servers and the build. */
+  /** The other tests of processes, real servers and the build. */
   real: ["test/**/*.test.ts"],
 } as const;
 
@@ -51,7 +50,7 @@ export type Suite = keyof typeof patterns;
 export const testFiles = (pattern: string | readonly string[] = "test/**/*.test.ts"): string[] =>
   globSync(pattern, { cwd: root }).map((file) => file.replaceAll("\\", "/"));
 
-function ownFilesOf(suite: Suite): string[] {
+export function filesOf(suite: Suite): string[] {
   const names = Object.keys(patterns) as Suite[];
   const taken = new Set(testFiles(names.slice(0, names.indexOf(suite)).flatMap((name) => patterns[name])));
   return testFiles(patterns[suite]).filter((file) => !taken.has(file));
@@ -60,6 +59,3 @@ function ownFilesOf(suite: Suite): string[] {
 /** See ./sweep.ts. */
 export const hasSweep = (test: string): boolean =>
   /^import .*\/sweep\.ts";$/m.test(readFileSync(join(root, test), "utf8"));
-
-export const filesOf = (suite: Suite): string[] =>
-  suite === "sweeps" ? [...ownFilesOf(suite), ...ownFilesOf("quick").filter(hasSweep)] : ownFilesOf(suite);

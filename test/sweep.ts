@@ -1,9 +1,11 @@
 /**
- * Sweeps: tests that repeat one check over many seeds or examples. `npm test` runs a sample of each, and
- * `npm run test:sweeps` runs all cases, as every other way to run a test does.
+ * Sweeps: tests that repeat one check over many seeds or examples. The gate runs a sample of each, and
+ * `npm run test:sweeps` runs all cases.
  *
- * A test file that imports this module is in both suites (./suites.ts). A helper must not import it. `.ci/run` runs it
- * only in `sweeps`, which uses the time that the tests of processes spend waiting. So give its tests no timeout.
+ * A case that records a past bug is never part of a sweep: it always runs. Store its small input, because a seed gives
+ * another case once its generator changes. A count of what the cases must show is above 0 in the sample too.
+ *
+ * A test file that imports this module is in both its own suite and `sweeps` (./suites.ts). A helper must not import it.
  */
 
 const isSample = process.env["SWEEPS"] === "sample";

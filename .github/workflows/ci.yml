@@ -1,4 +1,5 @@
-# What a change must pass, on every system. Each push also makes the packages and starts them (CONTRIBUTING.md).
+# The gate for each change, on every system, and all of `.ci/run full` each night and for a tag. Each push also makes
+# the packages and starts them (CONTRIBUTING.md).
 # The site is published only on request (docs/lessons.md).
 name: CI
 
@@ -7,6 +8,8 @@ on:
     branches: [main]
     tags: ["v*"]
   pull_request:
+  schedule:
+    - cron: "47 1 * * *"
   workflow_dispatch:
     inputs:
       publish-site:
@@ -46,51 +49,61 @@ jobs:
           name: smoke-${{ runner.os }}
           path: out/smoke
 
-  # The stages of `.ci/run full`.
+  # The stages of the gate, `.ci/run`.
   linux:
     strategy:
       fail-fast: false
       matrix:
-        stage: [check, quick, sweeps, shipped, browser, real, systems, core, cores, stores]
+        stage: [check, quick, in-process, listed]
     name: ${{ matrix.stage }} (Linux)
     runs-on: ubuntu-24.04
     timeout-minutes: 55
     # Below the job's limit, so that a stage that hangs still lists its failures.
     env: { CI_LIMIT_SECONDS: 2700 }
-    steps:
-      # Tests compare the records of releases with their first commits.
+    steps: &stage
       - uses: actions/checkout@v5
-        with: { fetch-depth: 0 }
       - uses: actions/setup-node@v5
         with: { node-version: 26 }
       - run: npm ci
       # With its binary here, the tests drive the real Electron too.
       - run: npx install-electron
-        if: contains('shipped real', matrix.stage)
+        if: contains('listed shipped real', matrix.stage)
       - run: sudo env "PATH=$PATH" .ci/tools
-        if: contains('shipped systems browser real', matrix.stage)
+        if: runner.os == 'Linux' && contains('in-process listed shipped browser real systems', matrix.stage)
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 && xvfb-run -a .ci/run ${{ matrix.stage }}
+        if: runner.os == 'Linux'
+      - run: .ci/run ${{ matrix.stage }}
+        shell: bash
+        if: runner.os != 'Linux'
 
-  # The stages that depend on the system. They are a job of their own, so that the site does not wait for them.
+  # The gate's stages that depend on the system. They are a job of their own, so that the site does not wait for them.
   other-systems:
     strategy:
       fail-fast: false
       matrix:
         os: [windows-2025, macos-26]
-        stage: [quick, sweeps, shipped, systems, browser, real]
+        stage: [quick, in-process, listed]
     name: ${{ matrix.stage }} (${{ matrix.os }})
     runs-on: ${{ matrix.os }}
     timeout-minutes: 55
     env: { CI_LIMIT_SECONDS: 2700 }
-    steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
-        with: { node-version: 26 }
-      - run: npm ci
-      - run: npx install-electron
-        if: contains('shipped real', matrix.stage)
-      - run: .ci/run ${{ matrix.stage }}
-        shell: bash
+    steps: *stage
+
+  # The other stages of `.ci/run full`.
+  full:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, windows-2025, macos-26]
+        stage: [sweeps, shipped, browser, real, systems]
+        include:
+          - { os: ubuntu-24.04, stage: core }
+          - { os: ubuntu-24.04, stage: cores }
+          - { os: ubuntu-24.04, stage: stores }
+    name: ${{ matrix.stage }} (${{ matrix.os }})
+    runs-on: ${{ matrix.os }}
+    steps: *stage
 
   install:
     strategy:
@@ -185,7 +198,7 @@ jobs:
   # The files of a tag get the name "release" only when all has passed.
   release:
     if: startsWith(github.ref, 'refs/tags/v')
-    needs: [smoke, linux, other-systems, install, package]
+    needs: [smoke, linux, other-systems, full, install, package]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:

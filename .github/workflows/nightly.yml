@@ -1,4 +1,4 @@
-# The suites that take too long for every change (CONTRIBUTING.md).
+# The long suites (CONTRIBUTING.md). ci.yml runs `.ci/run full` each night.
 name: Nightly
 
 on:
@@ -19,9 +19,7 @@ jobs:
       matrix:
         shard: [1, 2, 3, 4]
     steps:
-      # The test of upgrades takes an earlier release from the history.
       - uses: actions/checkout@v5
-        with: { fetch-depth: 0 }
       - uses: actions/setup-node@v5
         with: { node-version: 26 }
       - uses: mamba-org/setup-micromamba@v3

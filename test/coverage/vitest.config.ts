@@ -5,9 +5,6 @@ import { ShortReporter } from "../reporter.ts";
 import { filesOf } from "../suites.ts";
 import { byFolder } from "./by-folder.ts";
 
-const pure = [...filesOf("quick"), ...filesOf("sweeps")];
-const ofStorage = filesOf("real").filter((file) => file.startsWith("test/main/storage/"));
-
 /**
  * `npm run coverage`: what the tests of the pure code and of the storage reach. Code that runs in another process or in
  * a browser is not seen. Vite loads all modules here, because the provider cannot map those that Node loads itself.
@@ -32,6 +29,6 @@ export default defineConfig({
       reportsDirectory: "out/coverage",
       reportOnFailure: true,
     },
-    projects: projectsOf("coverage", [...new Set([...pure, ...ofStorage])]),
+    projects: projectsOf("coverage", [...filesOf("quick"), ...filesOf("in-process")]),
   },
 });

@@ -10,7 +10,6 @@ import type { ShippedSystem } from "../../../shared/kinds/system/kind.ts";
 import { explanationLines } from "../../../shared/report/explanation-lines.ts";
 import type { RunVerdict } from "../../../shared/scenario/run.types.ts";
 import { proofIn } from "../../../shared/scenario/verdict-events.ts";
-import { count } from "../../budget/work.ts";
 import { cliEntry } from "../../entries.ts";
 import { missingAtEnd } from "../../shared/report/ten-lines.ts";
 import { firedFileIn } from "./fired.ts";
@@ -91,7 +90,6 @@ export const play = ({ kind, input }: Case, cwd: string, seed = 1): Promise<Outc
   placesOf[kind](() => run(input, cwd, seed));
 
 async function run(input: Case["input"], cwd: string, seed: number): Promise<Outcome> {
-  count("live cases");
   if ("scenario" in input) writeFileSync(join(cwd, "scenario.yaml"), JSON.stringify(input.scenario, null, 2));
   const common = ["--seed", String(seed), "--out", "run"];
   const words =

@@ -4,9 +4,9 @@
  * A wrong answer is "invalid". Silence and missing evidence are "unknown". The mistakes are in test/programs/wrong
  * and in server/mistakes.mjs.
  *
- * CI runs the servers, the programs under faults, and the rows marked `live`. It judges a recording of each other row,
- * so run `npm run record:systems` after adding one. `test:long` runs those live too, and ./main.ts repeats rows under
- * load.
+ * `.ci/run full` runs the servers, the programs under faults, and the rows marked `live`. The gate judges a recording of
+ * each other row, so run `npm run record:systems` after adding one.
+ * `test:long` runs those live too, and ./main.ts repeats rows under load.
  *
  * A load without faults continues up to a count of operations, so a busy machine meets the same mistakes. If a mistake
  * needs a certain leader or read, let the steps bring that about, because a random load will sometimes miss it. A
