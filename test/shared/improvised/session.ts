@@ -183,7 +183,7 @@ const handMoves = {
   deliverAll: (user) => user.send("hand.deliverAll", {}),
   passTime: (user) => user.send("hand.passTime", { ms: user.draw.one([300, 6_000]) }),
   cancel: (user) => user.send("hand.cancel", {}),
-  talk: async (user) => user.lab.lab.advance(600_000),
+  talk: async (user) => user.lab.advance(600_000),
   leave: (user) => user.send("hand.set", { on: false }),
 } satisfies Record<string, Move>;
 

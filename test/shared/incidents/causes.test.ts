@@ -42,7 +42,7 @@ const leaks = [
   ["draft", "lease"],
 ].map(([earlier, later]) => [incidentOf(earlier!), incidentOf(later!)] as const);
 
-it.each([...leaks, ...pairs].slice(0, sweep(leaks.length + incidents.length, 1)))(
+it.each([...leaks, ...pairs.slice(0, sweep(incidents.length, 0))])(
   "nothing of $0.key is blamed in $1.key",
   async (earlier, later) => {
     expect((await judgePair([earlier, later])).findings).toEqual([]);

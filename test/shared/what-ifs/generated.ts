@@ -46,18 +46,23 @@ function generatedWhatIfs(makeLesson: MakeLesson, seed: number): { text: string;
   return { text, all };
 }
 
+/** `all` has the lesson with its first what-if, with its first two, and so on. */
+export function expectTrueTables(text: string, all: readonly WhatIfDeck[]): void {
+  expect(all).not.toEqual([]);
+  for (const tried of all) {
+    const ofPictures = tried === all.at(-1) ? [diagramsTellResult, linksOpen] : [];
+    const checks = [tableIsDifference, slidesShowRows, reasonFollowsRule, ...ofPictures];
+    expect(
+      checks.flatMap((check) => check(tried)),
+      `${text}\n${JSON.stringify(tried.runs.whatIfs)}`,
+    ).toEqual([]);
+  }
+}
+
 /** Declares a test for each seed. */
 export function testGenerated(makeLesson: MakeLesson, seeds: readonly number[]): void {
   it.each(seeds)(`the table of ${makeLesson.name} %i is the difference of its runs`, (seed) => {
     const { text, all } = generatedWhatIfs(makeLesson, seed);
-    expect(all).not.toEqual([]);
-    for (const tried of all) {
-      const ofPictures = tried === all.at(-1) ? [diagramsTellResult, linksOpen] : [];
-      const checks = [tableIsDifference, slidesShowRows, reasonFollowsRule, ...ofPictures];
-      expect(
-        checks.flatMap((check) => check(tried)),
-        `${text}\n${JSON.stringify(tried.runs.whatIfs)}`,
-      ).toEqual([]);
-    }
+    expectTrueTables(text, all);
   });
 }

@@ -23,12 +23,9 @@ it.each(
   expect(claims).toBeGreaterThan(50);
 });
 
-it.each(sweepOver([6], 0))(
-  "a read that finds nothing is not traced to a delete that it has not seen: seed %i",
-  (seed) => {
-    expect(audit("storm-register", seed, 40).refuted).toEqual([]);
-  },
-);
+it("a read that finds nothing is not traced to a delete that it has not seen", () => {
+  expect(audit("storm-register", 6, 40).refuted).toEqual([]);
+});
 
 it("a sentence whose claim fails is left out, and the answer says less", () => {
   const trace = new TraceBuilder();

@@ -67,7 +67,7 @@ it("a restart counts the writes that the node had lost apart from those that it 
   expect(seen.size).toBeGreaterThanOrEqual(sweep(3, 1));
 });
 
-it.each(sweepSeeds(1, 0))("a strong write that every log has lost is not a catch-up", () => {
+it("a strong write that every log has lost is not a catch-up", () => {
   const { find, inquiry } = generated(3, "strong");
   for (const node of ["A", "B", "C"]) {
     const start = find(`node:${node} kind:start`).at(-1)!;

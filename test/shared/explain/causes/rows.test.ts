@@ -7,7 +7,6 @@ import { finish } from "../../../../shared/work.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import type { RowKind } from "../../../../shared/trace/outline/types.ts";
-import { plant } from "../../improvised/causes/planted.ts";
 import { improvise } from "../../improvised/session.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { recorded, TraceBuilder } from "../../trace/events.ts";
@@ -173,9 +172,20 @@ it("a repair names the fault for which the write was missed", async () => {
 });
 
 it("a conflict that a failed read has found is explained as a conflict", async () => {
-  const { lab } = await plant(541);
+  const lab = new DrivenLab();
+  await lab.call("cluster.new", { nodes: 3, replication: { hints: false, antiEntropyInterval: 0 } });
+  await lab.call("partition.make", { kind: "isolate", node: "node-1" });
+  for (const node of ["node-1", "node-2"])
+    await lab.call("data.put", { node, key: "seat", value: node, w: 1 });
+  await lab.call("node.kill", { node: "node-3" });
+  await lab.call("partition.heal", { all: true });
+  await expect(lab.call("data.get", { node: "node-1", key: "seat", r: 3 })).rejects.toThrow();
+  await lab.pass(2_000);
   const inquiry = inquiryOf(lab.recorded());
-  const row = outlineOf(inquiry.eventLog).rows.find(({ title }) => title === "Conflict in seat:21A")!;
+  const row = outlineOf(inquiry.eventLog).rows.find(({ title }) => title === "Conflict in seat")!;
+  const { request } = inquiry.eventLog.event(row.events[0]!)!;
+  const reply = inquiry.eventLog.all.find((event) => event.name === "reply" && event.request === request);
+  expect(reply).toMatchObject({ op: "get", detail: { ok: false } });
   expect(explainRow(inquiry, row)?.question).toContain("conflict");
 });
 

@@ -72,10 +72,10 @@ it.each(objects)("$model from $initial", async ({ model, twin, initial, spec }) 
       if (proof.blame!.reason !== proof.order?.blocked[0]!.reason) checkBlame(history, proof.blame!, initial);
       readWholeProof(verdict);
     }),
-    // Few proofs of a plain register or of kv need an order.
-    { numRuns: (model === "register" ? 25 : model === "kv" ? 5 : 1) * numRuns },
+    // Few proofs of a register or of kv need an order.
+    { numRuns: (model === "register" ? 25 : /kv|register/.test(model) ? 5 : 1) * numRuns },
   );
-  expect(Math.min(seen.orders, seen.sentences)).toBeGreaterThanOrEqual(sweep(1, 0));
+  expect(Math.min(seen.orders, seen.sentences)).toBeGreaterThanOrEqual(1);
 });
 
 it("quotes a value with its keys in the order in which it was read", () => {

@@ -77,7 +77,7 @@ it.each(
 });
 
 /** With seed 2, a slow disk holds back the acknowledgement until after the reads, so none of them is stale. */
-it.each(sweepOver([2, 1, 5, 43]))("the results of one long delay blame it alone, with seed %i", (seed) => {
+it.each([2, 1, 5, 43])("the results of one long delay blame it alone, with seed %i", (seed) => {
   const blames = blamesOf(seed);
   expect(blames).not.toEqual([]);
   expect(blames.map(({ blamed }) => blamed)).toEqual(blames.map(({ expected }) => expected));

@@ -18,8 +18,7 @@ import { pathOf, textOf } from "../../../assets/scenarios.ts";
 import { importedSamples, lesson, sample, sessionOf } from "../../formats/export/sessions.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { measure } from "../labels/measure.ts";
-import { improvise } from "../session.ts";
-import { sweepOver } from "../../../sweep.ts";
+import { storedSession } from "../stored.ts";
 import { check, layoutFlaws, storyFlaws, wordsOf } from "./check.ts";
 
 let taught: Episodes;
@@ -168,8 +167,8 @@ it("leaves out the list of steps before a page outgrows A4", () => {
   expect(wordsOf(pageWith(count))).not.toContain("Step by step");
 });
 
-it.each(sweepOver([97, 137, 755], 0))("session %i, which has many lanes, stays on A4", async (seed) => {
-  expect(check(await improvise(seed))).toEqual([]);
+it.each([1, 2, 3])("a session with many lanes stays on A4: %i", async (number) => {
+  expect(check(await storedSession(`many-lanes-${number}`))).toEqual([]);
 });
 
 it("tells how a real server lost a write, with the steps of the proof", () => {

@@ -6,6 +6,7 @@ import { type Label, placeLabels } from "../../../../shared/pictures/story/pictu
 import { around, crosses } from "../../../../shared/pictures/drawing/shapes.ts";
 import { picturesOf } from "../picture.ts";
 import { improvise } from "../session.ts";
+import { storedSession } from "../stored.ts";
 import { sweepOver } from "../../../sweep.ts";
 import { sceneWith, seatStory } from "./seat.ts";
 
@@ -37,8 +38,9 @@ test("the words of a link's fault stand before it only at the right edge", () =>
 });
 
 test("the bars of requests that one step answers each select their own request", async () => {
-  const { story, picture } = picturesOf(await improvise(969)).find(({ story: { bars } }) =>
-    bars.some(({ answered }, index) => answered !== null && answered === bars[index + 1]?.answered),
+  const { story, picture } = picturesOf(await storedSession("one-step-answers-two")).find(
+    ({ story: { bars } }) =>
+      bars.some(({ answered }, index) => answered !== null && answered === bars[index + 1]?.answered),
   )!;
   const requests = picture.layers
     .flat()

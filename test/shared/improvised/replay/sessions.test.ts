@@ -9,6 +9,7 @@ import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { recorded } from "../../trace/events.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { improvise, User } from "../session.ts";
+import { storedSession } from "../stored.ts";
 import { sweepOver } from "../../../sweep.ts";
 import { replay } from "./compare.ts";
 
@@ -22,7 +23,7 @@ async function newUser(): Promise<User> {
   return new User(lab, drawFrom(1));
 }
 
-it.each(sweepOver([1, 3, 4, 5, 6, 7, 8, 9, 1138, 1158]))(
+it.each(sweepOver([1, 3, 4, 5, 6, 7, 8, 9]))(
   "the scenario of session %i gets the same answers",
   async (seed) => {
     const { lab, actions } = await improvise(seed);
@@ -30,8 +31,16 @@ it.each(sweepOver([1, 3, 4, 5, 6, 7, 8, 9, 1138, 1158]))(
   },
 );
 
+it.each([1, 2])(
+  "a scenario keeps a kill before a wipe, and waits for a needed context: %i",
+  async (number) => {
+    const { lab, actions } = await storedSession(`early-end-${number}`);
+    expect(replay(actions, save(lab))).toEqual(same);
+  },
+);
+
 it("a copy that a node has cleaned up is not expected at the end", async () => {
-  const { lab } = await improvise(1039);
+  const { lab } = await storedSession("cleaned-up-replica");
   expect(save(lab).notes.join()).not.toContain("at the end");
 });
 

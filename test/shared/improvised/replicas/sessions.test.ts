@@ -4,7 +4,7 @@ import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { sweep, sweepOver } from "../../../sweep.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { falsehoods } from "./compare.ts";
-import { playSimulated, truthsIn, withRetries } from "./simulated.ts";
+import { findingsInStored, playSimulated, truthsIn, withRetries } from "./simulated.ts";
 import { steps, withoutStep } from "./steps.ts";
 import { ownTrees, sentFalsehoods, treeFalsehoods } from "./trees.ts";
 
@@ -29,15 +29,12 @@ it.each(Array.from({ length: sweep(6, 1) }, (_, index) => index + 1))(
   async (seed) => expect((await playSimulated(seed, undefined, withRetries)).findings).toEqual([]),
 );
 
-it("a node stays off the ring when another one gives up evicting it", async () => {
-  expect((await playSimulated(712, /^hand\.|^node\.clock|^capacity\./)).findings).toEqual([]);
-});
-
 it.each([
-  ["a restarted node gets hints for keys that it does not own on the newest ring", 192],
-  ["concurrent deletes are purged at once", 782],
-])("the views are true when %s", async (_, seed) => {
-  expect((await playSimulated(seed)).findings).toEqual([]);
+  ["a node stays off the ring after another has abandoned its eviction", "abandoned-eviction"],
+  ["a restarted node gets hints for keys that it does not own on the newest ring", "hints-for-former-owner"],
+  ["concurrent deletes are purged at once", "concurrent-deletes"],
+])("the views are true when %s", async (_, name) => {
+  expect(await findingsInStored(name)).toEqual([]);
 });
 
 it("a recording without its handovers is found false", async () => {

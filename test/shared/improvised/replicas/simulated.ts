@@ -7,6 +7,7 @@ import type { Tables } from "../../../../shared/node/tables/tables.ts";
 import type { Machine } from "../../../../shared/simulation/machines.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
+import { storedSession } from "../stored.ts";
 import { falsehoods } from "./compare.ts";
 import { type Reading, readMachines, recoveryFalsehoods, wordingFalsehoods } from "./recovery.ts";
 import { clusterFor, drawStep, type Driver, stepNames, takeStep } from "./steps.ts";
@@ -31,14 +32,36 @@ export function truthsIn(lab: DrivenLab): Promise<NodeTruth[]> {
 }
 
 /** A process is ahead of its events while it commits. */
-async function finishCommits(lab: DrivenLab): Promise<void> {
-  const isCommitting = () =>
-    lab
-      .state()
-      .nodes.some(
-        ({ id, status }) => status === "running" && lab.lab.machineOf(id).process?.isIdle === false,
-      );
-  for (let waited = 0; waited < 500 && isCommitting(); waited++) await lab.pass(10);
+const isCommitting = (lab: DrivenLab): boolean =>
+  lab
+    .state()
+    .nodes.some(({ id, status }) => status === "running" && lab.lab.machineOf(id).process?.isIdle === false);
+
+/** Collects what the views of a session say wrongly. */
+class Comparison {
+  readonly #eventLog = new EventLog();
+  readonly #findings: string[] = [];
+  #before: Reading | undefined;
+
+  async compare(lab: DrivenLab, moment: string): Promise<void> {
+    const eventLog = this.#eventLog;
+    await setImmediate();
+    eventLog.append(lab.recorded().slice(eventLog.size));
+    const truths = await truthsIn(lab);
+    const now = readMachines(lab, truths);
+    const ofTrees = [...treeFalsehoods(eventLog, ownTrees(lab)), ...sceneFalsehoods(eventLog, null)];
+    for (const text of [
+      ...falsehoods(eventLog, truths),
+      ...recoveryFalsehoods(eventLog, this.#before, now),
+      ...ofTrees,
+    ])
+      this.#findings.push(`${text}, ${moment}`);
+    this.#before = now;
+  }
+
+  findings(): string[] {
+    return [...this.#findings, ...wordingFalsehoods(this.#eventLog), ...sentFalsehoods(this.#eventLog)];
+  }
 }
 
 /** Gives each write an idempotency key, and sends it again through the next node, whatever became of it. */
@@ -67,29 +90,24 @@ export async function playSimulated(
     nodes: async () => lab.state().nodes,
   });
   const offered = stepNames.filter((name) => name in lab.lab.handlers && leftOut?.test(name) !== true);
-  const eventLog = new EventLog();
-  const findings: string[] = [];
-  let before: Reading | undefined;
+  const comparison = new Comparison();
   await lab.call("cluster.new", clusterFor(draw, 6));
   for (let step = 1; step <= stepCount; step++) {
     const name = drawStep(draw, offered);
     void takeStep(driver, draw, name);
     // A short wait puts the comparison and the next step into the middle of this one.
     await lab.pass(draw.chance(0.5) ? draw.between(10, 500) : draw.between(500, 3_000));
-    await finishCommits(lab);
-    await setImmediate();
-    eventLog.append(lab.recorded().slice(eventLog.size));
-    const truths = await truthsIn(lab);
-    const now = readMachines(lab, truths);
-    const ofTrees = [...treeFalsehoods(eventLog, ownTrees(lab)), ...sceneFalsehoods(eventLog, null)];
-    for (const text of [
-      ...falsehoods(eventLog, truths),
-      ...recoveryFalsehoods(eventLog, before, now),
-      ...ofTrees,
-    ])
-      findings.push(`${text}, after step ${step} (${name})`);
-    before = now;
+    for (let waited = 0; waited < 500 && isCommitting(lab); waited++) await lab.pass(10);
+    await comparison.compare(lab, `after step ${step} (${name})`);
   }
-  findings.push(...wordingFalsehoods(eventLog), ...sentFalsehoods(eventLog));
-  return { lab, findings };
+  return { lab, findings: comparison.findings() };
+}
+
+/** The findings in a stored session, whose views are compared after each wait. */
+export async function findingsInStored(name: string): Promise<string[]> {
+  const comparison = new Comparison();
+  await storedSession(name, async (lab) => {
+    if (!isCommitting(lab)) await comparison.compare(lab, `after step ${lab.script.steps.length}`);
+  });
+  return comparison.findings();
 }

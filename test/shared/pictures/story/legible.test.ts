@@ -1,12 +1,14 @@
 /** What the window does with a story that does not fit. */
 import { expect, test } from "vitest";
-import type { Scene } from "../../../../renderer/timeline/story/scene.ts";
+import { type Scene, sceneOf } from "../../../../renderer/timeline/story/scene.ts";
 import { noAnnotations } from "../../../../shared/contract/annotations.ts";
 import { Sheet } from "../../../../shared/pictures/story/picture/sheet.ts";
 import { moved } from "../../../../shared/pictures/story/picture/view.ts";
 import { noSubject } from "../../../../shared/trace/search/subject.ts";
 import { flawsOf } from "../../improvised/labels/check.ts";
 import { sceneWith, seatStory } from "../../improvised/labels/seat.ts";
+import { picturesOf } from "../../improvised/picture.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { textsIn } from "./draw-story.ts";
 
 const [short, long] = [await seatStory(3, 2), await seatStory(3, 8)];
@@ -87,4 +89,25 @@ test("a value from a hidden lane arrives with an arrow that names it", () => {
     size: { width: 2000, height: 330, em: 13 },
   });
   expect(wordsOf(scene).filter((text) => text === "from node-1")).toHaveLength(3);
+});
+
+test("in a presentation, the words of a request shrink when they are wider than the picture", async () => {
+  const lab = new DrivenLab();
+  await lab.call("cluster.new", { nodes: 3, preset: "lab" });
+  await lab.call("partition.make", { kind: "isolate", node: "node-1" });
+  const write = { key: "customer/4711/shipping-address", value: "reserved for passenger number 12" };
+  await expect(lab.call("data.put", { node: "node-1", ...write })).rejects.toThrow();
+  const { given } = picturesOf({ seed: 1, events: lab.recorded() }).find(
+    ({ story }) => story.bars.length > 0,
+  )!;
+  const { picture, measure } = sceneOf({
+    ...given,
+    size: { width: 560, height: 656, em: 24 },
+    emMin: 24,
+    isComplete: true,
+  });
+  const words = textsIn(picture.layers.flat()).filter(({ text }) => text.startsWith("write"));
+  expect(words.length).toBeGreaterThan(0);
+  for (const { at, text, font } of words)
+    expect(at[0] + measure(text, font)).toBeLessThanOrEqual(picture.plot.right + 1);
 });

@@ -14,8 +14,16 @@ import type { RecordedEvent } from "../../../../shared/events/event.ts";
 const stepMs = 10;
 const waitMsMax = 120_000;
 
+/** All that a lab was given. A number is a wait in milliseconds. */
+export interface Script {
+  readonly pace: Pace;
+  readonly seed: number;
+  readonly steps: (number | readonly [CommandName, object])[];
+}
+
 export class DrivenLab {
   readonly lab: SimulatedLab;
+  readonly script: Script;
   readonly notices: string[] = [];
   /** Recordings that `from` can name. Those of its clusters are here as "session-1" and so on. */
   readonly recordings = new Map<string, { events: readonly RecordedEvent[]; source?: Source }>();
@@ -23,6 +31,7 @@ export class DrivenLab {
   #clusters = 0;
 
   constructor(pace: Pace = "real", seed = 1) {
+    this.script = { pace, seed, steps: [] };
     this.lab = new SimulatedLab({
       seed,
       pace,
@@ -53,6 +62,7 @@ export class DrivenLab {
     name: Name,
     params: CommandParams<Name>,
   ): Promise<CommandResults[Name]> {
+    this.script.steps.push([name, params]);
     const result = await this.lab.handlers[name]!(paramsOf(name, params) as CommandParams<Name>);
     return (result ?? {}) as CommandResults[Name];
   }
@@ -79,15 +89,21 @@ export class DrivenLab {
       } catch (error) {
         if (waited > waitMsMax) throw error;
       }
-      this.lab.advance(stepMs);
+      this.advance(stepMs);
     }
   }
 
   async pass(ms: number): Promise<void> {
     for (let passed = 0; passed < ms; passed += stepMs) {
       await setImmediate();
-      this.lab.advance(stepMs);
+      this.advance(stepMs);
     }
+  }
+
+  advance(ms: number): void {
+    const { steps } = this.script;
+    steps.push(ms + (typeof steps.at(-1) === "number" ? (steps.pop() as number) : 0));
+    this.lab.advance(ms);
   }
 
   state(): ClusterState {

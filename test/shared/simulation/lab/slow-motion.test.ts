@@ -76,7 +76,7 @@ describe("a healthy cluster in slow motion", () => {
     expect(await failures).toEqual([]);
   });
 
-  it.each(sweepOver([1, 40, 45, 51]))(
+  it.each([1, 40, 45, 51])(
     "keeps its Raft leader and its strong requests through changes of pace: seed %i",
     async (seed) => {
       const [lab, draw] = [new DrivenLab("slow", seed), drawFrom(seed)];

@@ -62,7 +62,7 @@ describe("a story opens in Step by hand, breaks its property and keeps the assum
     expect(broken).toContainEqual(property);
   });
 
-  it.each(sweepOver([52, 98, 101]))(
+  it.each([52, 98, 101])(
     "of a storm whose nodes' timers are a few milliseconds apart: chord.js, seed %i",
     (seed) => {
       const rules = rulesFor(algorithmNamed("chord.js"));

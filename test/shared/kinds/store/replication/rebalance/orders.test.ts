@@ -2,11 +2,11 @@
 import { describe, expect, it } from "vitest";
 import { createRandom } from "../../../../../../shared/random.ts";
 import { Cluster } from "../../replica/cluster.ts";
-import { sweepOver } from "../../../../../sweep.ts";
+import { sweepSeeds } from "../../../../../sweep.ts";
 import { Traffic } from "./traffic.ts";
 
 /** In 152 a forwarder was answered before any rumour of it; in 201 a mover restarted before anybody saw it gone. */
-const seeds = sweepOver([152, 201, 1, 2, 3, 4, 5, 6, 7, 8]);
+const seeds = [152, 201, ...sweepSeeds(8, 0)];
 const turns = 25;
 
 /** One node at most is down or refilled at a time, and three remain that serve. */

@@ -14,7 +14,7 @@ import type { DataRequest } from "../../../../../../shared/scenario/run.types.ts
 import { timeOrder } from "../../../../../../shared/trace/event-log.ts";
 import { outlineOf } from "../../../../../../shared/trace/outline/outline.ts";
 import { finish } from "../../../../../../shared/work.ts";
-import { sweep, sweepOver, sweepSeeds } from "../../../../../sweep.ts";
+import { sweep, sweepSeeds } from "../../../../../sweep.ts";
 import { playedSource } from "../../../../explain/causes/played.ts";
 
 function generated(seed: number) {
@@ -79,7 +79,8 @@ function read({ record, eventLog }: ReturnType<typeof playedSource>) {
 type Run = ReturnType<typeof generated>;
 const runs = new Map<number, Run>();
 const runOf = (seed: number) => runs.get(seed) ?? runs.set(seed, generated(seed)).get(seed)!;
-const seeds = sweepSeeds(18, 1);
+/** In run 1 a late attempt loses a write, run 2 has failed replies, and run 8 has hidden duplicates. */
+const seeds = [...new Set([1, 2, 8, ...sweepSeeds(18, 0)])];
 
 const rowsOf = ({ eventLog }: Run, wanted: string) =>
   outlineOf(eventLog)
@@ -161,7 +162,7 @@ it("a duplicate is said to be hidden only where no reader gets it", () => {
         if (read.at > event.at) expect(found.length, answer).toBeLessThanOrEqual(most);
       }
     }
-  expect(hidden).toBeGreaterThanOrEqual(sweep(5, 0));
+  expect(hidden).toBeGreaterThanOrEqual(sweep(5, 1));
 });
 
 it("the lost write is never one that the replicas hold, and its row and proof name the late attempt", () => {
@@ -205,7 +206,7 @@ it("the lost write is never one that the replicas hold, and its row and proof na
       counts.proofs += Number(isLate(value));
     }
   }
-  expect(Math.min(counts.rows, counts.proofs)).toBeGreaterThanOrEqual(sweep(1, 0));
+  expect(Math.min(counts.rows, counts.proofs)).toBeGreaterThanOrEqual(1);
 });
 
 it("each failed request is one finding, and a node's reply to an attempt can still be explained", () => {
@@ -226,36 +227,33 @@ it("each failed request is one finding, and a node's reply to an attempt can sti
       expect(questionsAbout(inquiry, reply)[0]).toMatchObject({ kind: "failed request", event: reply });
     }
   }
-  expect(replies).toBeGreaterThanOrEqual(sweep(10, 0));
+  expect(replies).toBeGreaterThanOrEqual(sweep(10, 1));
 });
 
 const putWithToken = (node: string, value: string, client: string) => ({
   put: { node, key: "k", value, token: value, client },
 });
 
-it.each(sweepOver(["siblings", "last-write-wins"], 0))(
-  "a scenario's own retry is linked by its token: %s",
-  (k) => {
-    const steps = [
-      { do: [{ pause: "A" }, { isolate: "A" }] },
-      { at: "100ms", background: true, do: putWithToken("A", "red", "c1") },
-      { at: "1s", do: putWithToken("B", "red", "c2") },
-      { do: putWithToken("B", "blue", "c3") },
-      { after: "500ms", do: { resume: "A" } },
-      { after: "1s", do: { heal: "all" } },
-      { after: "3s", do: { get: { node: "C", key: "k", r: 3 } } },
-    ];
-    const cluster = { nodes: ["A", "B", "C"], r: 1, w: 1, replication: { conflicts: { k } } };
-    const source = { name: "Token", rarePaths: false, cluster, steps, expect: [{ "no-lost-writes": true }] };
-    const { eventLog, inquiry, verdict } = playedSource(source as never);
-    const row = outlineOf(eventLog).rows.find(({ kind }) => kind === "conflict")!;
-    const { answer } = explainRow(inquiry, row)!;
-    expect(row.outcome).toContain("late attempt");
-    expect(answer).toMatch(/^The earlier attempt of a retried write of “red” ran late: A executed it/);
-    if (k === "siblings") expect(answer).toContain("readers do not see the earlier attempt of “red”");
-    else
-      expect(textOf(explainFailedRun(eventLog, verdict.results[0]!))).toMatch(
-        /^Process c3 wrote "blue" .* is lost\..* The earlier attempt of a retried write of “red” ran late/,
-      );
-  },
-);
+it.each(["siblings", "last-write-wins"])("a scenario's own retry is linked by its token: %s", (k) => {
+  const steps = [
+    { do: [{ pause: "A" }, { isolate: "A" }] },
+    { at: "100ms", background: true, do: putWithToken("A", "red", "c1") },
+    { at: "1s", do: putWithToken("B", "red", "c2") },
+    { do: putWithToken("B", "blue", "c3") },
+    { after: "500ms", do: { resume: "A" } },
+    { after: "1s", do: { heal: "all" } },
+    { after: "3s", do: { get: { node: "C", key: "k", r: 3 } } },
+  ];
+  const cluster = { nodes: ["A", "B", "C"], r: 1, w: 1, replication: { conflicts: { k } } };
+  const source = { name: "Token", rarePaths: false, cluster, steps, expect: [{ "no-lost-writes": true }] };
+  const { eventLog, inquiry, verdict } = playedSource(source as never);
+  const row = outlineOf(eventLog).rows.find(({ kind }) => kind === "conflict")!;
+  const { answer } = explainRow(inquiry, row)!;
+  expect(row.outcome).toContain("late attempt");
+  expect(answer).toMatch(/^The earlier attempt of a retried write of “red” ran late: A executed it/);
+  if (k === "siblings") expect(answer).toContain("readers do not see the earlier attempt of “red”");
+  else
+    expect(textOf(explainFailedRun(eventLog, verdict.results[0]!))).toMatch(
+      /^Process c3 wrote "blue" .* is lost\..* The earlier attempt of a retried write of “red” ran late/,
+    );
+});
