@@ -3,7 +3,7 @@
  * simulate x.yaml` is the only way there; the other packages install a command of that name.
  */
 import { spawn } from "node:child_process";
-import { constants } from "node:os";
+import { convertProcessSignalToExitCode } from "node:util";
 
 const questions = ["--help", "-h", "--version", "-V"];
 const passedOn: readonly NodeJS.Signals[] = ["SIGINT", "SIGTERM", "SIGHUP"];
@@ -30,7 +30,7 @@ export async function runCommand(entry: string, commandArgs: readonly string[]):
       // The shell reports a crash only of the process that it has started itself.
       if (signal !== null && !passedOn.includes(signal))
         console.error(`Lightcone was ended by the signal ${signal}.`);
-      resolve(code ?? 128 + constants.signals[signal!]);
+      resolve(code ?? convertProcessSignalToExitCode(signal!));
     });
   });
 }

@@ -32,7 +32,8 @@ export async function* unpacked(path: string, packing: Packing | null): AsyncGen
       const [from, end] = hasLength(head)
         ? [start + lengthBytes, start + lengthBytes + Math.max(1, head.readUInt32BE()) - 1]
         : [start, size];
-      // Node stops at the end of a frame, so each one needs a stream of its own.
+      // One stream for the whole file would silently drop all that follows damage between frames, and in Node 26.1
+      // all frames but the first. So this continues where each stream has stopped.
       const frame = createZstdDecompress();
       yield* through(createReadStream(path, { start: from, end }), frame);
       start = from + Math.max(1, frame.bytesWritten);

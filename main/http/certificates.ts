@@ -44,7 +44,7 @@ function certificatesIn(pem: string, name: string): X509Certificate[] {
   return blocks.map((block, index) => certificateOf(block, `Certificate ${index + 1} in ${name}`));
 }
 
-/** Node 24 ends with a segmentation fault when it describes a certificate whose curve has no name from NIST. */
+/** A certificate on another curve is refused when it is read, so that the error names its file and what to do. */
 const nistCurves = ["secp224r1", "prime256v1", "secp384r1", "secp521r1"];
 
 const curveOf = ({ publicKey }: X509Certificate): string | undefined =>

@@ -1,8 +1,8 @@
 /**
- * Makes a directory and its parents, or throws.
+ * Makes a directory and its parents, for this user only, or throws.
  *
- * Node's own recursive mkdir loops for ever when a file system refuses directories with ENOENT (as below /proc): the
- * process then neither starts nor answers SIGTERM.
+ * In Node 26.1, the recursive mkdir loops for ever when a file system refuses directories with ENOENT (as below /proc):
+ * the process then neither starts nor answers SIGTERM. Node 26.15 no longer does.
  */
 import { mkdirSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";

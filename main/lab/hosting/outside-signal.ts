@@ -1,5 +1,5 @@
 /** Tells a process that a person or the system has ended, as for lack of memory, from one that has crashed. */
-import { constants } from "node:os";
+import { convertProcessSignalToExitCode } from "node:util";
 
 /** A shell reports the signal of its child as 128 plus its number. */
 export const isEndedFromOutside = (exit: {
@@ -7,5 +7,5 @@ export const isEndedFromOutside = (exit: {
   readonly signal: string | null;
 }): boolean =>
   (["SIGKILL", "SIGTERM", "SIGINT", "SIGHUP"] as const).some(
-    (name) => exit.signal === name || exit.code === 128 + constants.signals[name],
+    (name) => exit.signal === name || exit.code === convertProcessSignalToExitCode(name),
   );
