@@ -8,12 +8,16 @@ import { oldestBrowsers } from "./supported.ts";
 export const browserTargets = Object.entries(oldestBrowsers).map(([name, version]) => name + version);
 
 /**
- * The built-ins of ES2024 and ES2025 except 16-bit floats, and the later ones that our code uses. The rest of core-js
- * stays out: to correct rare cases, it would replace `splice`, `freeze` and others by slower code, in new browsers too.
+ * The built-ins of ES2024 to ES2026, and the later ones that our code uses. Left out are 16-bit floats, and base64 and
+ * hex of `Uint8Array`, whose polyfills are far slower than `atob`: `lib` of shared and renderer does not offer the latter.
+ * The rest of core-js stays out too: to correct rare cases, it would replace `splice`, `freeze` and others by slower code,
+ * in new browsers too.
  */
 const wanted = [
-  /^es\.iterator\.(constructor|from|drop|take|every|some|find|filter|map|flat-map|for-each|reduce|to-array)$/,
+  /^es\.iterator\.(constructor|concat|from|drop|take|every|some|find|filter|map|flat-map|for-each|reduce|to-array)$/,
   /^es\.(map|object)\.group-by$/,
+  /^es\.(weak-)?map\.get-or-insert/,
+  /^es\.(array\.from-async|error\.is-error|math\.sum-precise)$/,
   /^es\.promise\.(try|with-resolvers)$/,
   /^es\.(set|json|array-buffer)\./,
   /^es\.string\.(is|to)-well-formed$/,

@@ -10,7 +10,7 @@ import { clockStoreSchema } from "../../shared/contract/state.ts";
 import { storageDefaults, storageSettingsSchema } from "../../shared/contract/storage.ts";
 import { kindSettingsSchema } from "../../shared/kinds/labs.ts";
 import { flawOf } from "../../shared/text/json-flaw.ts";
-import { decodeText } from "../files/text.ts";
+import { decodeText } from "../../shared/text/decode.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";
 import { readWhole, replaceWhole } from "../storage/disk/whole-file.ts";
 import { rosterSchema } from "./roster.ts";

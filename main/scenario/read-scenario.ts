@@ -11,7 +11,8 @@ import {
   systemFileAdvice,
 } from "../../shared/scenario/recognise.ts";
 import { problemOfFolders } from "../files/folder-names.ts";
-import { decodeText, readText, TextError } from "../files/text.ts";
+import { decodeText, tryDecodeText } from "../../shared/text/decode.ts";
+import { readText, TextError } from "../files/text.ts";
 import { followMove } from "./former-paths.ts";
 import type { ScenarioText } from "./kind-files.ts";
 import { locateCode } from "./locate-code.ts";
@@ -42,14 +43,8 @@ export function readScenario(file: string, name: string = file, isRecorded = fal
  */
 export function recogniseScenario(bytes: Buffer, name: string, folder: string): ScenarioText | null {
   if (hasScenarioEnding(name)) return scenarioIn(decodeText(bytes, name), name, folder);
-  let text: string;
-  try {
-    text = decodeText(bytes, name);
-  } catch (error) {
-    if (error instanceof TextError) return null;
-    throw error;
-  }
-  return looksLikeScenario(text) ? scenarioIn(text, name, folder) : null;
+  const text = tryDecodeText(bytes, name);
+  return typeof text === "string" && looksLikeScenario(text) ? scenarioIn(text, name, folder) : null;
 }
 
 /** Like `readScenario`, for a text whose relative paths count from `folder`. */

@@ -11,7 +11,8 @@ import { LabError, type LabErrorReason } from "../../shared/contract/errors.ts";
 import type { TransferProgress } from "../../shared/contract/transfer.ts";
 import { isNodeId } from "../../shared/ids.ts";
 import { eventTypes, operations, traceVersion } from "../../shared/events/event.ts";
-import { beginningOf, foreignKind, readAtMost } from "../files/text.ts";
+import { beginningOf, readAtMost } from "../files/text.ts";
+import { packingOf } from "../files/unpack.ts";
 
 /** Columns of the table `events`. */
 export const columns = [
@@ -70,8 +71,11 @@ export function assertSqlite(path: string): void {
   }
   if (header.toString("latin1") === "SQLite format 3\0") return;
   if (isHistory(beginningOf(path))) throw badSession(path, `it ${onlyHistory}`, "history_file");
-  const kind = foreignKind(header);
-  throw badSession(path, kind === null ? "it is not an SQLite file" : `it ${kind}`);
+  const packing = packingOf(header);
+  throw badSession(
+    path,
+    packing === null ? "it is not an SQLite file" : `it is packed with ${packing}: unpack it first`,
+  );
 }
 
 export function readMeta(path: string, db: Database.Database): StoredMeta {

@@ -1,7 +1,8 @@
 /** Reads the two files of a check: the beginning of a history, and its report. It is loaded on demand. */
 import { isHistory } from "../../shared/checks/reading/read-history.ts";
 import { reportBlock, type ReportPage } from "../../shared/report/types.ts";
-import { fromBase64, roughTextOf } from "../base/bytes.ts";
+import { decodeBeginning } from "../../shared/text/decode.ts";
+import { fromBase64 } from "../base/bytes.ts";
 
 const headBytes = 2 ** 17;
 
@@ -27,7 +28,7 @@ async function headOf(file: File): Promise<Uint8Array> {
 export async function firstHistory(files: readonly File[]): Promise<File | undefined> {
   for (const file of files) {
     const head = await headOf(file);
-    if (isHistory(roughTextOf(head))) return file;
+    if (isHistory(decodeBeginning(head))) return file;
   }
   return undefined;
 }

@@ -1,6 +1,7 @@
 /** The dialog that attaches the lab to a running cluster. The token is only in its field, and goes with the dialog. */
 import { useCallback, useRef, useState } from "react";
 import { messageOf } from "../../shared/text/phrases.ts";
+import { readText } from "../base/bytes.ts";
 import { closeOverlay, labStore, lacksCluster } from "../base/store.ts";
 import { Field, Input, InputField } from "../base/ui/field.tsx";
 import { FormDialog, Problem } from "../base/ui/form.tsx";
@@ -23,8 +24,8 @@ async function readAuthority(file: File | undefined): Promise<Authority> {
     problem: `${file.name} ${what}. Choose the CA certificate in PEM format, such as ca.crt.`,
   });
   if (file.size > caBytesMax) return refused("is too large for a certificate");
-  const pem = await file.text().catch(() => null);
-  if (pem === null) return refused("cannot be read");
+  const pem = await readText(file, "a certificate", caBytesMax).catch(() => null);
+  if (pem === null) return refused("cannot be read as text");
   if (pem.includes("PRIVATE KEY-----")) return refused("holds a private key");
   return pem.includes("-----BEGIN CERTIFICATE-----")
     ? { pem, problem: null }

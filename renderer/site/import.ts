@@ -4,7 +4,7 @@ import { isPage, packedBlocksOf, readPage, unpackedBytesMax } from "../../shared
 import type { InputFile } from "../../shared/formats/import/problems.ts";
 import type { WholeSession } from "../../shared/formats/import/session.ts";
 import { isSketch, readSketch } from "../../shared/formats/import/sketch.ts";
-import { textOf } from "../base/bytes.ts";
+import { TextError, tryDecodeText } from "../../shared/text/decode.ts";
 import { unpack } from "./packing.ts";
 
 /** The texts of a page's blocks, up to the first one that is damaged or too large. */
@@ -22,10 +22,10 @@ async function blocksOf(file: InputFile): Promise<ReadonlyMap<string, string>> {
 
 /** Throws LabError. */
 export async function readFile(name: string, bytes: Uint8Array, version: string): Promise<WholeSession> {
-  const text = textOf(bytes);
-  const file = { name, text: text ?? "" };
+  const text = tryDecodeText(bytes, name);
+  const file = { name, text: text instanceof TextError ? "" : text };
   if (!isPage(file) && isSketch(file)) {
-    if (text === null) throw badInput(`${name} is not a text in UTF-8: save it as UTF-8.`);
+    if (text instanceof TextError) throw badInput(text.message);
     return readSketch(file, version, Date.now());
   }
   if (!isPage(file))

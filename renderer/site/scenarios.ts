@@ -15,8 +15,9 @@ import {
 import type { ScenarioRunState, World } from "../../shared/contract/studio.ts";
 import type { Experiments } from "../../shared/kinds/experiments.ts";
 import { hasScenarioEnding, looksLikeScenario } from "../../shared/scenario/recognise.ts";
+import { TextError, tryDecodeText } from "../../shared/text/decode.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
-import { fromBase64, textOf } from "../base/bytes.ts";
+import { fromBase64 } from "../base/bytes.ts";
 import { inSlices } from "../base/slices.ts";
 import { sourceOfRun } from "../../shared/contract/source.ts";
 import { withVerdicts } from "../../shared/scenario/verdict-events.ts";
@@ -92,9 +93,9 @@ export class Scenarios implements SitePart {
 
   /** Returns the id of the file, or null when it is not a scenario. */
   async #open(name: string, bytes: Uint8Array): Promise<string | null> {
-    const text = textOf(bytes);
-    if (!hasScenarioEnding(name) && !looksLikeScenario(text ?? "")) return null;
-    if (text === null) throw badInput(`${name} is not a text in UTF-8: save it as UTF-8.`);
+    const text = tryDecodeText(bytes, name);
+    if (!hasScenarioEnding(name) && (text instanceof TextError || !looksLikeScenario(text))) return null;
+    if (text instanceof TextError) throw badInput(text.message);
     const loaded = (await simulator()).load(openedId(name), name, text);
     this.#opened.set(loaded.id, loaded);
     return loaded.id;

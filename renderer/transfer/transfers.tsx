@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { decodeBeginning } from "../../shared/text/decode.ts";
 import { labStore } from "../base/store.ts";
 import {
   closeTransferDialog,
@@ -48,7 +49,8 @@ function ImportDialog(request: ImportRequest) {
   useEffect(() => {
     files[0]!
       .slice(0, previewBytes)
-      .text()
+      .arrayBuffer()
+      .then((bytes) => decodeBeginning(new Uint8Array(bytes)))
       .then(setPreview, () => setPreview(""));
   }, [files]);
   const submit = () => {

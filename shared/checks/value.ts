@@ -20,9 +20,6 @@ export const depthMax = 100;
 /** Numbers with a larger exponent are refused: adding them to others would fill the memory. */
 const exponentMax = 10_000;
 
-/** The types of JavaScript do not have `rawJSON` yet. It marks text that `JSON.stringify` writes unchanged. */
-const { rawJSON } = JSON as unknown as { readonly rawJSON: (text: string) => object };
-
 /** A number that a JavaScript number cannot hold: `9007199254740993`, `1/3`, `##NaN`. Equal numbers have equal text. */
 export class Numeral {
   readonly text: string;
@@ -33,7 +30,7 @@ export class Numeral {
 
   /** JSON allows numbers of any length, but not ratios and infinities: those are written as strings. */
   toJSON(): object | string {
-    return /^-?\d[\d.eE+-]*$/.test(this.text) ? rawJSON(this.text) : this.text;
+    return /^-?\d[\d.eE+-]*$/.test(this.text) ? JSON.rawJSON(this.text) : this.text;
   }
 }
 

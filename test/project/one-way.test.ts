@@ -60,9 +60,9 @@ const ways: readonly Way[] = [
     what: "reads a file as UTF-8 without looking",
     pattern:
       /readFile(Sync)?\([^;]*["']utf-?8["']|createReadStream\([^;]*["']utf-?8["']|new TextDecoder\(|readFile(Sync)?\([^;]*\)\.toString\(/,
-    instead: "readText or textOf of main/files/text.ts",
+    instead: "main/files/text.ts or shared/text/decode.ts",
     except: {
-      "main/files/": "the place for it, and marks that the product made",
+      "shared/text/decode.ts": "the place for it",
       "main/scenario/run-files.ts": "a file that the product wrote",
       "main/hunt/hunt-folder.ts": "a file that the product wrote",
       "main/storage/log-directory.ts": "a file that the product wrote",
@@ -73,7 +73,6 @@ const ways: readonly Way[] = [
       "main/lab/processes/process-host.ts": "a file of the system",
       "main/licences/list.ts": "files of the project and of its packages",
       "main/site/plugins.ts": "a file of the project",
-      "renderer/base/bytes.ts": "the window's place for it",
       "renderer/site/packing.ts": "texts that the product packed",
     },
   },

@@ -1,7 +1,7 @@
 /** Reads the files of the file store. Also for callers that only look: nothing is locked, changed or set aside. */
 import { join } from "node:path";
 import type { NodeId } from "../../../shared/ids.ts";
-import { decodeText, TextError } from "../../files/text.ts";
+import { decodeText, TextError } from "../../../shared/text/decode.ts";
 import type { Disk } from "../disk/disk.ts";
 import { type DecodedClock, decodeClock } from "./clock-text.ts";
 

@@ -1,17 +1,10 @@
-/**
- * Reads the bodies of requests: up to a limit, unpacked and decoded.
- *
- * Programs, editors and shells encode text in several ways. A body is decoded as it says (by its byte order mark,
- * `Content-Encoding` and `charset`). If it cannot be read for certain, it is refused with a message that names the
- * reason, and never guessed at.
- */
-import { isAscii } from "node:buffer";
+/** Reads the bodies of requests: up to a limit, unpacked as `Content-Encoding` says, and decoded. */
 import type { IncomingMessage } from "node:http";
 import { gunzipSync } from "node:zlib";
+import { TextError, tryDecodeText } from "../../../shared/text/decode.ts";
 import { parseJson } from "../../../shared/text/json.ts";
 import type { JsonLimits } from "../../../shared/text/json-size.ts";
-import { decodeText, TextError } from "../../files/text.ts";
-import { HttpError, type RequestHead } from "./http.ts";
+import { HttpError } from "./http.ts";
 import { inFlight } from "../limits/in-flight.ts";
 import { jsonProblem } from "../limits/json.ts";
 import { smallBytesMax, uploads } from "../limits/uploads.ts";
@@ -24,23 +17,6 @@ const discardMs = 2_000;
 
 /** Length of the body as the request announces it. */
 export const announcedBytes = ({ headers }: IncomingMessage) => Number(headers["content-length"] ?? 0);
-
-/** Throws HttpError. */
-function textOf(request: RequestHead, bytes: Buffer): string {
-  const { charset, mark } = charsetOf(request);
-  if (charset !== null && !isAscii(bytes)) {
-    throw new HttpError("unsupported_encoding", `The body is declared as ${charset}: send it in UTF-8.`);
-  }
-  try {
-    return decodeText(
-      mark === null || bytes.indexOf(mark) === 0 ? bytes : Buffer.concat([mark, bytes]),
-      "The body",
-    );
-  } catch (error) {
-    if (error instanceof TextError) throw new HttpError("bad_input", error.message);
-    throw error;
-  }
-}
 
 /**
  * Reads the body as JSON; undefined when there is none. `expected` says what the body must look like. `bytesMax`
@@ -61,18 +37,14 @@ export async function readJson(
   if (inFlight.lacksRoom(bytes.length) && (await inFlight.wait(bytes.length, request.socket)) === false)
     throw inFlight.refuse();
   inFlight.parsing(request, bytes.length);
-  return decodeJson(request, bytes, expected, limits);
+  return decodeJson(bytes, expected, limits);
 }
 
 /** Like `readJson`, for a body that has arrived and is not packed. */
-export function decodeJson(
-  request: RequestHead,
-  bytes: Buffer,
-  expected: string,
-  limits?: JsonLimits,
-): unknown {
+export function decodeJson(bytes: Buffer, expected: string, limits?: JsonLimits): unknown {
   if (bytes.length === 0) return undefined;
-  const text = textOf(request, bytes);
+  const text = tryDecodeText(bytes, "The body", { ignoresLines: true });
+  if (text instanceof TextError) throw new HttpError("bad_input", text.message);
   if (text.trim() === "") return undefined;
   const problem = jsonProblem(text, limits);
   // Not 413: a malformed body gets the same code whether or not the heap is large enough to parse it.
@@ -164,20 +136,4 @@ function unpack(bytes: Buffer, bytesMax: number): Buffer {
       "The body is declared as gzip, but cannot be decompressed: it is truncated, damaged, or not compressed.",
     );
   }
-}
-
-/** Byte order marks, for texts in UTF-16 whose charset names the byte order instead. */
-const marks: Readonly<Record<string, Buffer>> = {
-  "utf-16le": Buffer.from([0xff, 0xfe]),
-  "utf-16be": Buffer.from([0xfe, 0xff]),
-};
-
-/** `charset` is one that can only be read where it agrees with UTF-8; null for all others. */
-function charsetOf({ headers }: RequestHead): { charset: string | null; mark: Buffer | null } {
-  const [, named] = /;\s*charset\s*=\s*"?([^\s";]+)/i.exec(headers["content-type"] ?? "") ?? [];
-  if (named === undefined) return { charset: null, mark: null };
-  const charset = named.toLowerCase();
-  const mark = Object.hasOwn(marks, charset) ? marks[charset]! : null;
-  const isRead = mark !== null || ["utf-8", "utf8", "utf-16"].includes(charset);
-  return { charset: isRead ? null : charset, mark };
 }

@@ -74,7 +74,7 @@ it("copies a shipped algorithm as JavaScript, and exports its run", () => {
 it.each([
   ["simulate missing.ts", /missing.ts/],
   ["simulate empty.ts", /^empty.ts: The file is empty/],
-  ["simulate binary.ts", /^binary.ts is not a text/],
+  ["simulate binary.ts", /^binary.ts is not UTF-8 text/],
   ["simulate huge.js", /^huge.js /],
   ["simulate mutex.py", /^mutex.py cannot be run/],
   ["hunt clock.ts", /^clock.ts:23: Date reads the real clock/],

@@ -3,7 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync, zstdCompressSync } from "node:zlib";
 import { afterAll, describe, expect, it } from "vitest";
-import { decodeText, readText, TextDecoding, textOf } from "../../../main/files/text.ts";
+import { readText, textOf } from "../../../main/files/text.ts";
+import { decodeBeginning, decodeText, TextDecoding } from "../../../shared/text/decode.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-text-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true, maxRetries: 5 }));
@@ -18,21 +19,28 @@ const readable: [string, Buffer][] = [
   ["UTF-16, the other way round", bigEndian],
 ];
 
-const refused: [string, Buffer, RegExp][] = [
-  ["Latin-1", Buffer.from(text, "latin1"), /not valid UTF-8: line 1 .* Save it as UTF-8/],
-  ["Latin-1 further down", Buffer.from(`a\nb\n${text}`, "latin1"), /line 3/],
-  [
-    "UTF-16 without its mark",
-    Buffer.from("name: tea\nvalue: 1", "utf16le"),
-    /looks like UTF-16 without a byte order mark/,
-  ],
-  ["UTF-16 that was cut", Buffer.from(`\uFEFF${text}`, "utf16le").subarray(0, 21), /damaged or cut short/],
-  ["UTF-32", Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0]), /UTF-32/],
-  ["gzip", gzipSync(text), /packed with gzip: unpack it first/],
-  ["Zstandard", zstdCompressSync(text), /packed with Zstandard/],
-  ["a spreadsheet", Buffer.from("PK\u0003\u0004…"), /zip archive or an office document/],
-  ["zeros", Buffer.from("a long enough text\nwith one\0zero byte"), /line 2 holds a zero byte/],
+const notText = "x.txt is not UTF-8 text: convert it to UTF-8, or decompress it if it is compressed.";
+
+const refused: [string, Buffer][] = [
+  ["Latin-1", Buffer.from(text, "latin1")],
+  ["Latin-1 behind the first piece", Buffer.from(`${"a\n".repeat(40_000)}thè\n`, "latin1")],
+  ["UTF-8 that was cut", Buffer.from(text).subarray(0, -2)],
+  ["UTF-16 without its mark", Buffer.from("name: tea\nvalue: 1", "utf16le")],
+  ["big-endian UTF-16 without its mark", Buffer.from("name: tea\nvalue: 1", "utf16le").swap16()],
+  ["UTF-16 that was cut", Buffer.from(`\uFEFF${text}`, "utf16le").subarray(0, 21)],
+  ["UTF-32", Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0])],
+  ["gzip", gzipSync(text)],
+  ["Zstandard", zstdCompressSync(text)],
+  ["a spreadsheet", Buffer.from("504b03041400", "hex")],
+  ["zeros", Buffer.from("a long enough text\nwith one\0zero byte")],
 ];
+
+/** The first piece holds the byte order mark of UTF-16, and each other piece one byte. */
+function inPieces(bytes: Buffer): string {
+  const decoding = new TextDecoding("x.txt");
+  const pieces = [bytes.subarray(0, 2), ...[...bytes.subarray(2)].map((byte) => Buffer.of(byte))];
+  return pieces.map((piece) => decoding.push(piece)).join("") + decoding.end();
+}
 
 const file = (bytes: Buffer) => {
   const path = join(dir, "x.txt");
@@ -51,15 +59,24 @@ describe("the one reader of texts", () => {
     expect(decodeText(bytes, "x.txt")).toBe(text);
     expect(readText(file(bytes), { bytesMax: 1000 })).toBe(text);
     expect(await streamed(bytes)).toBe(text);
-    const byByte = new TextDecoding("x.txt");
-    expect([...bytes].map((byte) => byByte.push(Buffer.from([byte]))).join("") + byByte.end()).toBe(text);
+    expect(inPieces(bytes)).toBe(text);
+    expect(decodeBeginning(bytes.subarray(0, -3))).toBe("name: thè\r\nvalue: ");
   });
 
-  it.each(refused)("refuses %s by name", async (kind, bytes, sentence) => {
-    expect(() => decodeText(bytes, "x.txt")).toThrow(sentence);
-    expect(() => readText(file(bytes), { bytesMax: 1000 })).toThrow(sentence);
+  it.each(refused)("refuses %s", async (kind, bytes) => {
+    expect(() => decodeText(bytes, "x.txt")).toThrow(notText);
+    expect(() => readText(file(bytes), { bytesMax: 100_000 })).toThrow(notText);
     if (kind === "gzip" || kind === "Zstandard") expect(await streamed(bytes)).toBe(text);
-    else await expect(streamed(bytes)).rejects.toThrow(sentence);
+    else await expect(streamed(bytes)).rejects.toThrow(notText);
+  });
+
+  it("hands a large file on in pieces", async () => {
+    const whole = text.repeat(20_000);
+    for (const encoding of ["utf8", "utf16le"] as const) {
+      const pieces = await Array.fromAsync(textOf(file(Buffer.from(`\uFEFF${whole}`, encoding)), "x.txt"));
+      expect(Math.max(...pieces.map(({ length }) => length))).toBeLessThanOrEqual(2 ** 16);
+      expect(pieces.join("")).toBe(whole);
+    }
   });
 
   it("reads what gzip has packed where large files are usual", async () => {
@@ -72,28 +89,18 @@ describe("the one reader of texts", () => {
     await expect(streamed(cut)).rejects.toThrow(/packed with gzip, and cut short/);
   });
 
-  it("takes carriage returns alone for the ends of lines where the first line ends so", async () => {
-    for (const [ends, lines] of [
-      ["# a\rb: c\r\rd\r", "# a\nb: c\n\nd\n"],
-      ["# a\r\nb\rc\r\n", "# a\r\nb\rc\r\n"],
-      ["# a\r\r\nb\r\r\n", "# a\r\r\nb\r\r\n"],
-      ["# a\nb\rc", "# a\nb\rc"],
-      ["a long first line, and nothing behind it\r", "a long first line, and nothing behind it\n"],
-    ] as const) {
-      const bytes = Buffer.from(ends);
-      expect(decodeText(bytes, "x.txt")).toBe(lines);
-      expect(await streamed(bytes)).toBe(lines);
-      const byByte = new TextDecoding("x.txt");
-      expect([...bytes].map((byte) => byByte.push(Buffer.from([byte]))).join("") + byByte.end()).toBe(lines);
-    }
-    expect(() => decodeText(Buffer.from("a\rb\rth\u00e9", "latin1"), "x.txt")).toThrow(
-      /line 3 has an invalid byte/,
-    );
+  it.each(["# a\rb: c\r", "\r\r# a\rb\n"])("refuses lines that end with CR alone: %j", async (lines) => {
+    const sentence = "x.txt ends its lines with CR alone: save it with LF or CRLF line ends.";
+    const bytes = Buffer.from(lines);
+    expect(() => decodeText(bytes, "x.txt")).toThrow(sentence);
+    expect(() => inPieces(bytes)).toThrow(sentence);
+    await expect(streamed(bytes)).rejects.toThrow(sentence);
+    expect(decodeText(bytes, "x.txt", { ignoresLines: true })).toBe(lines);
   });
 
-  it("names a recorded session that was packed", async () => {
-    const packed = gzipSync(Buffer.from("SQLite format 3\0 and more"));
-    await expect(streamed(packed)).rejects.toThrow("x.txt is a database packed with gzip: unpack it first.");
+  it.each(["# a\r\r\nb\r\r\n", "a log\n10%\r20%\n", "a secret\r"])("keeps the CRs of %j", (lines) => {
+    expect(decodeText(Buffer.from(lines), "x.txt")).toBe(lines);
+    expect(inPieces(Buffer.from(lines))).toBe(lines);
   });
 
   it("does not unpack more than was allowed", () => {

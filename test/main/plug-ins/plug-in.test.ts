@@ -75,7 +75,7 @@ describe("a plug-in", () => {
     ],
     ["name.js", '\nimport { nope } from "node:fs";\nexport default nope;', /^name\.js:2: .*'nope'/],
     ["store.py", "print(1)", /^store\.py is not JavaScript or TypeScript/],
-    ["packed.js", Buffer.from([0x1f, 0x8b, 8, 0]), /^packed\.js is packed with gzip/],
+    ["packed.js", Buffer.from([0x1f, 0x8b, 8, 0]), /^packed\.js is not UTF-8 text/],
   ])("%s is refused with a sentence", async (name, text, sentence) => {
     expect(await refusal(write(name, text))).toMatch(sentence);
   });

@@ -41,7 +41,6 @@ const linesOf = (text: string) => text.split(/(?<=\n)/);
 const forms: Readonly<Record<string, (text: string) => Buffer | string>> = {
   Notepad: (text) => `\uFEFF${text.replaceAll("\n", "\r\n")}`,
   PowerShell: (text) => Buffer.from(`\uFEFF${text.replaceAll("\n", "\r\n")}`, "utf16le"),
-  "carriage returns": (text) => text.replaceAll("\n", "\r"),
   "no last line end": (text) => text.trimEnd(),
   "spaces at the ends of lines": (text) => text.replaceAll("\n", " \t\n"),
   "empty lines at the end": (text) => `${text}\n\n`,
@@ -141,8 +140,9 @@ describe("a file that is not a text", () => {
     ["has metrics or logs of OpenTelemetry, but no spans", sample("logs.otlp.pb")],
     ["is a picture", Buffer.from("89504e470d0a1a0a0000000d49484452", "hex")],
     ["is a tar archive", gzipSync(Buffer.from(`${"trace.json".padEnd(257, "\0")}ustar\0`))],
-    ["is a zip archive", Buffer.from("504b03041400", "hex")],
-    ["is not valid UTF-8: line 2", Buffer.from('a {"a":1}\nZürich\n', "latin1")],
+    ["is not UTF-8 text", Buffer.from("504b03041400", "hex")],
+    ["is not UTF-8 text", Buffer.from('a {"a":1}\nZürich\n', "latin1")],
+    ["ends its lines with CR alone", 'a {"a":1}\rsent\r'],
     ["cannot be read: it is packed with gzip, and cut short", gzipSync(otlp).subarray(0, -20)],
     ["cannot be read: it is packed with Zstandard, and cut short", withLength(otlp).subarray(0, -20)],
     [

@@ -54,7 +54,7 @@ describe("the import of a sketch", () => {
     ],
     ["P: a\n".repeat(10_000), "bad.sketch, line 401: A sketch can have 400 events"],
     ["title: Empty\n", "bad.sketch has no event."],
-    [Buffer.from("P: a\nQ: Zoë", "latin1"), "line 2 has an invalid byte"],
+    [Buffer.from("P: a\nQ: Zoë", "latin1"), "is not UTF-8 text"],
   ])("is refused with a sentence (%#)", async (content, sentence) => {
     await expect(imported("bad.sketch", content)).rejects.toThrow(sentence);
   });

@@ -24,4 +24,4 @@ it.each([
 });
 
 it("refuses UTF-16 without its mark", () =>
-  expect(read(Buffer.from("one\ntwo\nthree\n", "utf16le"))).rejects.toThrow(/looks like UTF-16/));
+  expect(read(Buffer.from("one\ntwo\nthree\n", "utf16le"))).rejects.toThrow(/is not UTF-8 text/));

@@ -81,7 +81,7 @@ describe("the secret file", () => {
     [
       "is not a text",
       () => fileWith("bytes", Buffer.from([0x61, 0xff])),
-      /^The secret file .* is not valid UTF-8/,
+      /^The secret file .* is not UTF-8 text/,
     ],
   ])("that %s is an error, whatever the environment has", (_, path, sentence) => {
     expect(() => readSecret(path(), environment)).toThrow(sentence);

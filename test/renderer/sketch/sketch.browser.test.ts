@@ -110,7 +110,7 @@ describe("the editor", () => {
     const { name, bytes } = await place.saved(() => editor().press("ControlOrMeta+S"));
     expect([name, bytes.toString()]).toEqual(["Gruß.sketch", "П -> Q: grüß\nQ: b\n"]);
     await place.drop("photo.sketch", Uint8Array.of(0x89, 0, 0xff));
-    await real.page.getByText("photo.sketch is not plain text.").first().waitFor();
+    await real.page.getByText("photo.sketch is not UTF-8 text").first().waitFor();
     await fromMenu("Open", "Mine");
     expect(await lines()).toEqual(["title: Mine", "P: typed"]);
   });

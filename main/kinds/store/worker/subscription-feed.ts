@@ -28,6 +28,7 @@ import {
   resubscribeAdvice,
 } from "../../../../shared/kinds/store/tables/subscriptions.ts";
 import type { Committed, Mutation, Position } from "../../../../shared/node/tables/types.ts";
+import { tryDecodeText } from "../../../../shared/text/decode.ts";
 import { parseJson } from "../../../../shared/text/json.ts";
 import type { LogHistory } from "../../../storage/deltas/history.ts";
 import { WholeReader } from "../../../storage/deltas/whole-reader.ts";
@@ -254,7 +255,9 @@ class Reader {
   }
 
   #received(data: Buffer): void {
-    const message = parseJson(data.toString());
+    // The library checks text frames, but not binary ones.
+    const text = tryDecodeText(data, "The message", { ignoresLines: true });
+    const message = typeof text === "string" ? parseJson(text) : undefined;
     const parsed = subscriberMessageSchema.safeParse(message);
     if (parsed.success) this.handle(parsed.data);
     else this.#refuse(null, "bad_message", badMessage);

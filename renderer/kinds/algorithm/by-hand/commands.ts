@@ -1,7 +1,8 @@
 /** The commands of the mode Step by hand, for its buttons, keys and the palette. */
 import { codeLengthMax } from "../../../../shared/contract/algorithm.ts";
 import type { Variant } from "../../../../shared/contract/variant.ts";
-import { textOf } from "../../../base/bytes.ts";
+import { messageOf } from "../../../../shared/text/phrases.ts";
+import { readText } from "../../../base/bytes.ts";
 import type { WindowCommand } from "../../../base/commands.ts";
 import { saveText } from "../../../base/host/save.ts";
 import { showToast } from "../../../base/toasts.ts";
@@ -119,13 +120,10 @@ function saveScenario(): void {
 async function openScenario(): Promise<void> {
   const [file] = await pickFiles(".yaml,.yml,.json");
   if (file === undefined) return;
-  const bytes = file.size > codeLengthMax ? null : await file.arrayBuffer().catch(() => null);
-  const scenario = bytes && textOf(new Uint8Array(bytes));
-  if (scenario === null)
-    return refuse(
-      `${file.name} is not a text file of up to 1 MB. Choose a scenario that was saved from By hand.`,
-    );
-  await openSteps(file.name, scenario);
+  await readText(file, "a scenario", codeLengthMax).then(
+    (scenario) => openSteps(file.name, scenario),
+    (error: unknown) => refuse(messageOf(error)),
+  );
 }
 
 /** `file` is what errors call the scenario. `assumed` has the assumptions that a scenario by hand does not state. */

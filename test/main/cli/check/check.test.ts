@@ -174,7 +174,7 @@ report:   add --report report.html for a page with pictures
       file("cas.jsonl", history("0 cas x 1")),
       /^cas\.jsonl: The model "causal" understands .*, not "cas" \(line 1\)\.$/,
     ],
-    [file("bytes.jsonl", "\u0000\u001b[31m"), /^bytes\.jsonl is not a text: line 1 holds a zero byte/],
+    [file("bytes.jsonl", "\u0000\u001b[31m"), /^bytes\.jsonl is not UTF-8 text/],
     [
       file("text.lightcone", "SQLite format 3\0 and no more"),
       /^text\.lightcone cannot be opened as a recording/,

@@ -76,7 +76,7 @@ describe("histories that people have", () => {
   });
 
   it.each(["stale-latin1.jsonl", "stale-latin1.edn"])("%s is refused, not guessed at", async (name) => {
-    await expect(checkNamed(name, "register")).rejects.toThrow(/is not valid UTF-8: line 1 has/);
+    await expect(checkNamed(name, "register")).rejects.toThrow(/is not UTF-8 text/);
   });
 
   it("names the initial value that explains the answers, and takes it", async () => {
@@ -107,7 +107,7 @@ describe("histories that people have", () => {
     }
   });
 
-  it("takes -1 for what Jepsen does not know, and a file from an old Mac", async () => {
+  it("takes -1 for what Jepsen does not know", async () => {
     const path = file(
       "old.edn",
       [
@@ -116,10 +116,38 @@ describe("histories that people have", () => {
         "#jepsen.history.Op{:index -1, :time -1, :type :ok, :process 0, :f :write, :value 1}",
         "#jepsen.history.Op{:index -1, :time 9, :type :invoke, :process 1, :f :read, :value nil}",
         "#jepsen.history.Op{:index -1, :time -1, :type :ok, :process 1, :f :read, :value nil}",
-      ].join("\r"),
+      ].join("\n"),
     );
     const { counterExample } = await check(path, "register");
     expect(counterExample!.operations.map(({ line }) => line)).toEqual([2, 4]);
+  });
+
+  describe.each([
+    [
+      "edn",
+      "; a stale read",
+      (type: string, f: string, value: number) => `{:process 0, :type :${type}, :f :${f}, :value ${value}}`,
+    ],
+    ["jsonl", "", (type: string, f: string, value: number) => JSON.stringify({ process: 0, type, f, value })],
+    ["txt", "", (type: string, f: string, value: number) => `0\t:${type}\t:${f}\t${value}`],
+  ])("never misses the stale read of a history.%s", (ending, comment, line) => {
+    const pair = (f: string, value: number) => [line("invoke", f, value), line("ok", f, value)];
+    const [writes, read] = [
+      [...pair("write", 1), ...pair("write", 2)],
+      [comment, ...pair("read", 1)],
+    ];
+    const outcomeOf = (text: string) =>
+      check(file(`stale.${ending}`, text), "register").then(({ verdict }) => verdict, String);
+
+    it("with CRLF", async () => expect(await outcomeOf([...writes, ...read].join("\r\n"))).toBe("invalid"));
+
+    it("with CR alone", async () =>
+      expect(await outcomeOf([...writes, ...read].join("\r"))).toContain("ends its lines with CR alone"));
+
+    it("joined from files with byte order marks", async () => {
+      const parts = [writes, read.slice(1)].map((lines) => `\uFEFF${lines.join("\n")}\n`);
+      expect(await outcomeOf(parts.join(""))).toMatch(/^invalid$|line 5/);
+    });
   });
 
   it("says when two texts only look the same", async () => {

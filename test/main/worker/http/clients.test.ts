@@ -179,10 +179,14 @@ describe("a body", () => {
     ["with a byte order mark", Buffer.from(`\ufeff${text}`), {}],
     ["in UTF-16 with its mark", Buffer.from(`\ufeff${text}`, "utf16le"), {}],
     ["in the other UTF-16", Buffer.from(`\ufeff${text}`, "utf16le").swap16(), {}],
-    ["in UTF-16 by its charset", utf16, { "Content-Type": "application/json; charset=UTF-16LE" }],
+    ["with CR between its tokens", Buffer.from(text.replace(" ", "\r")), {}],
     ["packed with gzip", gzipSync(text), { "Content-Encoding": "gzip" }],
     ["as curl -d sends it", Buffer.from(text), { "Content-Type": "application/x-www-form-urlencoded" }],
-    ["in UTF-8 by its charset", Buffer.from(text), { "Content-Type": 'text/plain; charset="utf-8"' }],
+    [
+      "in UTF-8, whatever its charset",
+      Buffer.from(text),
+      { "Content-Type": "text/plain; charset=ISO-8859-1" },
+    ],
   ])("%s is read", async (_, body, headers) => {
     await node.request("DELETE", "/api/v1/data/body");
     expect(await send(body, headers)).toMatchObject({ status: 200 });
@@ -190,16 +194,9 @@ describe("a body", () => {
   });
 
   it.each([
-    ["in Latin-1", Buffer.from('{"value": "thè"}', "latin1"), {}, 400, /not valid UTF-8/],
-    [
-      "in Latin-1 that could be UTF-8",
-      Buffer.from('{"value": "Ã©"}', "latin1"),
-      { "Content-Type": "text/plain; charset=ISO-8859-1" },
-      415,
-      /iso-8859-1: send it in UTF-8/,
-    ],
-    ["in UTF-16 without its mark", utf16.subarray(0, 20), {}, 400, /UTF-16 without a byte order mark/],
-    ["packed and not said so", gzipSync(text), {}, 400, /packed with gzip/],
+    ["in Latin-1", Buffer.from('{"value": "thè"}', "latin1"), {}, 400, /The body is not UTF-8 text/],
+    ["in UTF-16 without its mark", utf16.subarray(0, 20), {}, 400, /is not UTF-8 text/],
+    ["packed and not said so", gzipSync(text), {}, 400, /decompress it/],
     ["said to be packed", Buffer.from(text), { "Content-Encoding": "gzip" }, 400, /cannot be decompressed/],
     ["encoded as br", Buffer.from(text), { "Content-Encoding": "br" }, 415, /encoded as br/],
     [
@@ -214,11 +211,6 @@ describe("a body", () => {
     expect(answer.status).toBe(status);
     expect(answer.text).toMatch(sentence);
     expect(answer.text).toContain('"definite":true');
-  });
-
-  it("in letters that every charset has is read whatever its charset", async () => {
-    const headers = { "Content-Type": "text/plain; charset=ISO-8859-1" };
-    expect(await send(Buffer.from('{"value": "x"}'), headers)).toMatchObject({ status: 200 });
   });
 
   it("is read the same way wherever there is one", async () => {

@@ -12,7 +12,7 @@ const head = { method: "PUT", headers: {} } as RequestHead;
 const tokens = new Tokens("test", "secret");
 const nested = (depth: number): string => "[".repeat(depth) + "]".repeat(depth);
 const decode = (text: string, length = mebibyte + 1): unknown =>
-  decodeJson(head, Buffer.from(text.padEnd(length)), "Not JSON.", { depthMax: 3, containersMax: 5 });
+  decodeJson(Buffer.from(text.padEnd(length)), "Not JSON.", { depthMax: 3, containersMax: 5 });
 
 it("refuses a long body that is too deep", () => {
   expect(decode('[{"a":[]}]')).toEqual([{ a: [] }]);

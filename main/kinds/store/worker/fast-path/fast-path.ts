@@ -41,7 +41,7 @@ export function addFastPath(server: Server, service: Served, guard: Guard): () =
       if (!guard.allows(request, rightForKey(request))) return false;
       let asked: DataRequest;
       try {
-        const json = method === "GET" ? undefined : decodeJson(request, body, "");
+        const json = method === "GET" ? undefined : decodeJson(body, "");
         asked = parseDataRequest(targetOf(request), request, json, service.data);
       } catch {
         return false; // Node's server meets the same error, and answers it.

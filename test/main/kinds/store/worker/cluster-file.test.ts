@@ -140,9 +140,7 @@ it("is refused where its letters would have to be guessed at: keys would lose th
   const yaml = 'replication:\n  conflict_resolution:\n    "été:": counter\n';
   const { replication } = optionsOf(Buffer.from(`\uFEFF${yaml}`, "utf16le"));
   expect(replication.conflicts).toEqual({ "été:": "counter" });
-  expect(() => optionsOf(Buffer.from(yaml, "latin1"))).toThrow(
-    /cluster\.yaml is not valid UTF-8: line 3 has/,
-  );
+  expect(() => optionsOf(Buffer.from(yaml, "latin1"))).toThrow(/cluster\.yaml is not UTF-8 text/);
 });
 
 /** Those in its names and values stand in refusals/cluster-file.txt. */

@@ -54,7 +54,7 @@ describe("a merge function", () => {
       const loaded = await load(saved);
       expect(await loaded.merge("milk§eggs", "bread§milk")).toEqual({ value: "bread§eggs§milk" });
     }
-    await expect(load(Buffer.from(text, "latin1"))).rejects.toThrow(/is not valid UTF-8: line 1 has/);
+    await expect(load(Buffer.from(text, "latin1"))).rejects.toThrow(/is not UTF-8 text/);
   });
 
   it("is called once for each call, in turn, with any text", async () => {
