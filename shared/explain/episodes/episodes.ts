@@ -60,7 +60,7 @@ export class Episodes {
   readonly outline: Outline;
   /** In the order of time, without most rows that are folded into others. */
   readonly all: readonly Episode[];
-  /** What is exported unless the user chooses. The numbers of slides and of files in a folder rest on it. */
+  /** What is exported unless the user chooses. */
   readonly defaultIds: readonly string[];
   /** The same for the pages of a PDF. It lacks empty diagrams, and what the steps of a demonstration show anyway. */
   readonly pdfIds: readonly string[];

@@ -75,7 +75,6 @@ export function episodeDeck(choice: Choice): Deck {
       column.add(fittingDiagram({ episodes, episode, account }, column, hasRoom, diagramSizes), diagramGap);
     });
   const hasSummary = ids.includes(summaryId);
-  // The steps of a demonstration come last, so that the other slides keep their numbers.
   const steps = hasSummary && !inquiry.eventLog.isPart ? stepSlides(new Moments(inquiry.eventLog)) : [];
   const slides = [...(hasSummary ? summary : []), ...episodes.withIds(ids).map(ofEpisode), ...steps];
   return { title, notes: null, choices: [], right: null, slides, problems: [] };

@@ -80,7 +80,7 @@ const summaries = [
 
 /**
  * With `widthCm`, each page is a figure of that width. Figures and `arePictures` get neither the table of phases nor steps,
- * because scripts know their files by number.
+ * because a single picture must be able to hold the summary.
  */
 export function pagesOf(choice: Choice, measure: Measure, widthCm?: number, arePictures = false): Page[] {
   const { episodes, ids, slides } = choice;

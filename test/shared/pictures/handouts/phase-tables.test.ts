@@ -41,6 +41,6 @@ it("begins with the table of phases, and has no page for requests to a dead node
   expect([...layoutFlaws(first!)]).toEqual([]);
   expect(wordsOf(summary!)).toContain(`${next!.caption} (page 3)`);
   expect(wordsOf(next!)).toContain("page 3 of");
-  // The first file of a folder of pictures is still the summary.
+  // The first file of a folder of pictures is the summary.
   expect(pagesOf(choice, measure, undefined, true)[0]!.draw().caption).toBe("Test");
 });
