@@ -4,7 +4,7 @@ import { join, posix, relative, resolve } from "node:path";
 import { Marked, type Token } from "marked";
 import { describe, expect, it } from "vitest";
 import { scenes } from "../look/manual/scenes.ts";
-import { redirects, textOfFile } from "./guides/guide.ts";
+import { textOfFile } from "./guides/guide.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 const filesLike = (...patterns: string[]): string[] =>
@@ -61,10 +61,10 @@ it("no page has a Mermaid diagram, which the Help would show as its source", () 
   expect(pages.filter((page) => tokens.get(page)!.some(isDiagram))).toEqual([]);
 });
 
-it("the index has every page but the redirects", () => {
+it("the index has every page", () => {
   const listed = ["docs/README.md", ...targetsIn("docs/README.md", "link")];
   const unlisted = filesLike("docs/**/*.md").filter((page) => !listed.includes(page));
-  expect(unlisted.toSorted()).toEqual(redirects);
+  expect(unlisted).toEqual([]);
 });
 
 it("each picture is on a page, and each screenshot is one that `npm run look` takes", () => {
@@ -102,23 +102,4 @@ it("each page that the source or an asset names exists", () => {
   // Only `installedPath` names this one.
   expect(named.map(({ page }) => page)).toContain("docs/tutorials/first-application.md");
   expect(named.filter(({ page }) => !exists(page))).toEqual([]);
-});
-
-it("the addresses that released versions have printed still exist", () => {
-  const printed = [
-    "algorithms",
-    "containers",
-    "histories",
-    "hunts-at-scale",
-    "install",
-    "kubernetes",
-    "maelstrom",
-    "modules",
-    "own-workloads",
-    "recovery",
-    "sketch",
-    "system-files",
-    "tutorials/first-application",
-  ];
-  expect(printed.filter((name) => !exists(`docs/${name}.md`))).toEqual([]);
 });

@@ -4,14 +4,6 @@ import { join } from "node:path";
 
 const root = join(import.meta.dirname, "../../..");
 
-/** Pages that only name the one that has taken their place. Releases print their paths, or link to them. */
-export const redirects = [
-  "docs/hunts-at-scale.md",
-  "docs/kubernetes.md",
-  "docs/tutorials/first-demonstration.md",
-  "docs/tutorials/first-experiment.md",
-];
-
 export const guideText = (name: string) => readFileSync(join(root, "docs", name), "utf8");
 
 /** What the sentence before a block says to do with it, as in "Save this as `FILE`:". */

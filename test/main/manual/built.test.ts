@@ -5,7 +5,6 @@ import { pathToFileURL } from "node:url";
 import { beforeAll, expect, it } from "vitest";
 import { foundIn } from "../../../renderer/shell/search/passages.ts";
 import { type ManualSection, sectionsModule } from "../../../shared/contract/manual.ts";
-import { redirects } from "../../docs/guides/guide.ts";
 
 const root = join(import.meta.dirname, "..", "..", "..");
 const built = join(root, "dist", "manual");
@@ -48,9 +47,7 @@ it("gives the path of a file that is not a page, instead of a dead link", () => 
 });
 
 it("shows each page once, with all its pictures and an entry in the contents", () => {
-  const pages = globSync(["*.md", "docs/**/*.md"], { cwd: root })
-    .map((page) => page.replaceAll("\\", "/"))
-    .filter((page) => !redirects.includes(page));
+  const pages = globSync(["*.md", "docs/**/*.md"], { cwd: root }).map((page) => page.replaceAll("\\", "/"));
   const chapters = valuesOf("href", html.split("</nav>")[0]).filter((href) => /^#[^.]+$/.test(href));
   expect(chapters.toSorted()).toEqual(pages.map((page) => `#${idOf(page)}`).toSorted());
   for (const page of pages) {
