@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: The order of delivery
-aliases: [The reply before the question]
 lesson: 2
 summary: Three nodes chat, and one link is slow.
 setting: >

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Sorting by wall clocks
-aliases: [Clocks lie]
 lesson: 3
 summary: Can timestamps put a chat in order?
 setting: >

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Lamport clocks
-aliases: [Lamport is not enough]
 lesson: 4
 summary: What does a smaller Lamport number tell you?
 setting: >

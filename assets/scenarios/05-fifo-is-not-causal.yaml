@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: FIFO delivery
-aliases: [FIFO is not causal]
 lesson: 5
 summary: Every sender's messages stay in order. Is that enough?
 setting: >

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Last write wins
-aliases: [Last write wins loses a write]
 lesson: 6
 summary: Two writes conflict, and timestamps decide.
 setting: >

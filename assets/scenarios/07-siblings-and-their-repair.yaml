@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Concurrent writes
-aliases: [Siblings and their repair]
 lesson: 7
 summary: Both sides of a partition write the same key.
 setting: >

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Concurrent writes under last write wins
-aliases: [The same writes without siblings]
 lesson: 7
 setting: >
   The network is partitioned, and each side writes a cart: milk at A, bread at B. After the partition has healed, a

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: A read races with replication
-aliases: [A read races with a copy]
 lesson: 10
 setting: >
   Three replicas, W = 1 and R = 1. Messages from A to C take between 5 and 35 ms. A client

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Quorum reads that write back
-aliases: [A quorum made linearizable]
 lesson: 12
 setting: >
   The same slow write and the same two readers. One setting differs: a read returns a value only when two replicas have

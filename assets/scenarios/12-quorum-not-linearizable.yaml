@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Are quorum reads linearizable?
-aliases: [A quorum is not linearizable]
 lesson: 12
 summary: Two readers ask a majority, one after the other.
 setting: >

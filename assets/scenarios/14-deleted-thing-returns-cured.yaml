@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: A delete with a tombstone
-aliases: [The deleted thing stays away]
 lesson: 14
 setting: >
   The same delete, and again it does not reach B. One setting differs: a delete leaves a tombstone, which

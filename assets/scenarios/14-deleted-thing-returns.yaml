@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: A delete without a tombstone
-aliases: [The deleted thing returns]
 lesson: 14
 summary: One replica misses a delete.
 setting: >

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Merkle trees
-aliases: [Merkle trees find what differs]
 lesson: 15
 summary: Two replicas look for one stale key among a thousand.
 setting: >

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Unique numbers and a crash, with the fix
-aliases: ["Unique numbers and a crash, cured", "Crash amnesia, cured"]
 lesson: 18
 setting: >
   A hands out three numbers, is killed, and is started again. One setting differs: its counter is on disk before a

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Unique numbers and a crash
-aliases: [Crash amnesia]
 lesson: 18
 summary: A node hands out unique numbers, and crashes.
 setting: >

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Retrying a write
-aliases: [A retry is not harmless]
 lesson: 19
 summary: A write times out, and its client tries again.
 setting: >

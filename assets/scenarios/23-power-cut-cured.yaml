@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Power cut, with the fix
-aliases: ["Power cut, cured"]
 lesson: 23
 setting: >
   The same room, the same ten writes, the same power cut. One setting differs: each node waits for its disk before

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Who may lead next?
-aliases: [Several nodes keep the data]
 lesson: 24
 summary: The leader dies after a write that only one follower has.
 setting: >

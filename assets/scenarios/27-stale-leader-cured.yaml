@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Reading from a leader, with the fix
-aliases: ["Reading from a leader, cured", "A stale leader reads, cured"]
 lesson: 27
 setting: >
   The same partition and the same two clients. One setting differs: before the leader serves a read, a majority must

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Reading from a leader
-aliases: [A stale leader reads]
 lesson: 27
 summary: A leader is cut off, and a client asks it for a value.
 setting: >

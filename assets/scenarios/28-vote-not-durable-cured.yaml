@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Raft without flushes, with the fix
-aliases: ["Raft without flushes, cured", "A vote that was not durable, cured"]
 lesson: 28
 setting: >
   The same two elections and the same power cut. One setting differs: each node flushes its term, its vote and its

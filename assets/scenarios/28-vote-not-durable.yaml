@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Raft without flushes
-aliases: [A vote that was not durable]
 lesson: 28
 summary: Two elections, a power cut, and one free seat.
 setting: >

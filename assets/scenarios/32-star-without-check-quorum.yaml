@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: A star-shaped partition, without check-quorum
-aliases: ["The star, without check-quorum"]
 lesson: 32
 setting: >
   The same star: every node reaches only the hub, and A leads. One setting differs: a leader without a majority does

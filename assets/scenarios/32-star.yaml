@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: A star-shaped partition
-aliases: ["The star"]
 lesson: 32
 summary: All links fail except those of one follower.
 setting: >

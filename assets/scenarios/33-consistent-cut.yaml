@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Snapshots and cuts
-aliases: [A consistent cut]
 lesson: 33
 summary: A snapshot of a cluster that keeps working.
 setting: >

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: ABD with reads of one round
-aliases: [Why a reader must write back]
 lesson: 34
 summary: The ABD register, with reads of only one round.
 setting: >

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: "Two-phase commit: the coordinator crashes"
-aliases: [Why two-phase commit blocks]
 lesson: 35
 summary: Two-phase commit, and a coordinator that crashes.
 setting: >

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: "Paxos: a second proposer"
-aliases: [Why Paxos chooses only one value]
 lesson: 36
 summary: Paxos, with two proposers one after the other.
 setting: >

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: The snapshot of Chandy and Lamport
-aliases: [A snapshot with money in transit]
 lesson: 38
 summary: Two banks take a snapshot while they pay each other.
 setting: >

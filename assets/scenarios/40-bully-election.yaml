@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: The bully election
-aliases: [The highest node wins]
 lesson: 40
 summary: The bully election, after the leader has crashed.
 setting: >

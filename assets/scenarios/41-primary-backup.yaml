@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: "Primary and backup: the primary crashes"
-aliases: [The backup takes over]
 lesson: 41
 summary: Primary-backup replication, and a primary that falls silent.
 setting: >

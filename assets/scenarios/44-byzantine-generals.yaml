@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Three Byzantine generals
-aliases: [One traitor needs four nodes]
 lesson: 44
 summary: Three Byzantine generals, and one of them lies.
 setting: >

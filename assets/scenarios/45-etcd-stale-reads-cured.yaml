@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Serializable reads in etcd, with the fix
-aliases: ["Serializable reads in etcd, cured", "etcd's serializable reads are stale, cured"]
 lesson: 45
 about: >
   The same partition, with etcd's default reads. Before a node responds, a majority must confirm who leads. The node

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Serializable reads in etcd
-aliases: [etcd's serializable reads are stale]
 lesson: 45
 summary: A client reads from an etcd node that is cut off.
 setting: >

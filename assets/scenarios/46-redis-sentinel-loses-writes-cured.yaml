@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: A failover of Redis with Sentinel, with the fix
-aliases: ["A failover of Redis with Sentinel, cured", "Redis with Sentinel loses writes, cured"]
 lesson: 46
 about: >
   The same partition, but after each write the client sends WAIT 1, and counts the write as done only when a replica has

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: A failover of Redis with Sentinel
-aliases: [Redis with Sentinel loses writes]
 lesson: 46
 summary: The master of Redis is cut off, together with one of its clients.
 setting: >

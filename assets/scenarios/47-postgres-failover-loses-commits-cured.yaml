@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: A failover of PostgreSQL, with the fix
-aliases: ["A failover of PostgreSQL, cured", "A PostgreSQL failover loses commits, cured"]
 lesson: 47
 about: >
   The same partition, with synchronous_standby_names set: a commit is acknowledged only when the standby has stored it.

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: A failover of PostgreSQL
-aliases: [A PostgreSQL failover loses commits]
 lesson: 47
 summary: The primary of PostgreSQL is cut off, and its standby is promoted.
 setting: >

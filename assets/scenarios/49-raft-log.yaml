@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Raft log replication
-aliases: [Raft copies its log]
 lesson: 49
 summary: A write goes through Raft, one message at a time.
 setting: >

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: The register under random faults
-aliases: ["A register in a storm"]
 about: >
   Five nodes form the ABD register. Clients put, get and delete one key while nodes crash, pause and stop, and while
   links and disks fail. Every history must be linearizable. With "writeBack: false" it is not, and a hunt finds a read

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: All request options under random faults
-aliases: ["Every way to ask a store"]
 about: >
   Each request chooses its own R or W, whether fallback nodes count, and whether it has a causal session. Some are
   retried with an idempotency key. Meanwhile processes and links fail, but no disk is lost. A read must see each
