@@ -8,7 +8,7 @@ import { withoutAbsent } from "../fields.ts";
 import { isAble } from "../node/features.ts";
 import type { LabEventDetails } from "../events/names.ts";
 import { tracedValue } from "../events/traced-value.ts";
-import { busyError, type Capacity } from "../node/request-queue.ts";
+import { busyError } from "../node/request-queue.ts";
 import { NoAnswer, NodeRefusal } from "./answers.ts";
 import type { DataRequest, LabBackend, LabRecorder, LabSupervisor } from "./types.ts";
 
@@ -16,7 +16,6 @@ export interface Sender {
   readonly backend: LabBackend;
   readonly recorder: LabRecorder;
   readonly supervisor: Pick<LabSupervisor, "all">;
-  readonly tempo: { readonly capacity: Capacity | null };
 }
 
 function detailOf(node: string, request: DataRequest): LabEventDetails["request-sent"] {
@@ -50,8 +49,6 @@ export async function sendRequest(sender: Sender, node: string, request: DataReq
   const isSent = request.isLoad !== true && isAnnounced(sender, node);
   if (isSent) recorder.lab("request-sent", detailOf(node, request));
   const [sentAt, wasStalled] = [backend.now?.(), isStalled(sender, node)];
-  // Without a capacity, `busy` is a limit of the node, such as on connections. Programs know that as "refused".
-  const hasQueue = sender.tempo.capacity !== null;
   const recordEnd = (failure?: { error: string; definite: boolean }) => {
     // A real node may refuse a request without an event, for example while it starts.
     const isNews = backend.clientTimes
@@ -66,7 +63,7 @@ export async function sendRequest(sender: Sender, node: string, request: DataReq
     return answer;
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
-    const isBusy = hasQueue && error instanceof NodeRefusal && error.nodeCode === busyError.code;
+    const isBusy = error instanceof NodeRefusal && error.nodeCode === busyError.code;
     const failure = { error: isBusy ? busyError.code : error.code, definite: error.definite };
     if (error instanceof NoAnswer || isSent) {
       const waited = error instanceof NoAnswer && { ms: error.waitedMs };

@@ -6,7 +6,7 @@ import { Load, loadEvent, type LoadOptions, type LoadSettings, type LoadState } 
 import { type Pacer, usualLoad } from "./pacer.ts";
 import type { LabRecorder } from "./types.ts";
 
-export interface TempoOptions extends Omit<LoadOptions, "isSlow" | "tempo"> {
+export interface TempoOptions extends Omit<LoadOptions, "isSlow"> {
   /** Takes effect with `begin`. */
   readonly pace: Pace;
   /** Operations per second of the load. When absent, the usual load of the pace; when 0, none. */
@@ -32,7 +32,6 @@ export class Tempo {
     this.#pace = options.pace;
     this.#load = new Load(options.opsPerSecond || usualLoad[options.pace], {
       ...options,
-      tempo: this,
       isSlow: () => this.#pace === "slow",
     });
   }
