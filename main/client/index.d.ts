@@ -2429,10 +2429,6 @@ export interface RunFigures {
   readonly whole: Figures;
   /** As tables show them, from the first one with a request on. */
   readonly phases: readonly Phase[];
-  /** The faults that lasted, in the order of their beginning. Each ends at the command that ends it. */
-  readonly faults: readonly FaultFigures[];
-  /** The faults for as long as they were active. A kill lasts until the node has started. */
-  readonly intervals: readonly IntervalFigures[];
 }
 
 export interface Figures extends RequestCount {
@@ -2593,7 +2589,7 @@ export interface PhasePart extends RequestCount, LateCount, P99Requests, Pick<Fi
 /** It is plain JSON. */
 export interface Recovery {
   readonly isRecovered: boolean;
-  /** From the end of the fault, or the beginning of the phase, to the beginning of the last failed request. 0 if none has failed. */
+  /** From the beginning of the phase to the beginning of the last failed request. 0 if none has failed. */
   readonly ms: number;
   /** Failures after a recovery. */
   readonly isolated: number;
@@ -2601,45 +2597,6 @@ export interface Recovery {
   readonly retryShare?: number;
   /** The same with a capacity: the attempts, as a multiple of what the nodes could admit. */
   readonly overload?: number;
-}
-
-export interface FaultFigures
-  extends Pick<FaultPeriod, "title" | "sides" | "zones">, Pick<Phases, "alongside"> {
-  readonly during: Figures;
-}
-
-/** `to` is Infinity while the fault lasts. */
-export interface FaultPeriod extends TimeSpan {
-  readonly title: string;
-  /** The groups of nodes that it sets apart: the sides of a partition, or the node that it hits. */
-  readonly sides: readonly (readonly string[])[];
-  /** The zone of each node at its beginning. Absent without zones. */
-  readonly zones?: Readonly<Record<string, string>>;
-}
-
-export interface TimeSpan {
-  readonly from: TimeMs;
-  readonly to: TimeMs;
-}
-
-/** The types of the package have this name. */
-export interface Phases {
-  readonly before: TimeSpan;
-  readonly during: TimeSpan;
-  readonly after: TimeSpan | null;
-  /** The titles of the faults that overlap it. */
-  readonly alongside: readonly string[];
-}
-
-export interface IntervalFigures extends FaultFigures {
-  /** Null if it lasted to the end of the run. */
-  readonly durationMs: number | null;
-  /** The nodes that did not run throughout it. */
-  readonly unavailable: readonly string[];
-  /** The time after it and the faults that overlap it. Absent if one of them lasted to the end of the run. */
-  readonly after?: Figures;
-  /** Absent where the requests do not tell. */
-  readonly recovery?: Recovery;
 }
 
 export interface MeasuredRun extends RunFigures {

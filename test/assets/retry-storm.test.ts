@@ -2,18 +2,20 @@
 import { expect, it } from "vitest";
 import { columnsOf, planScenario, seedFigures } from "../../shared/kinds/experiments.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
-import { runFigures } from "../../shared/trace/outline/run-figures.ts";
+import { type RunFigures, runFigures } from "../../shared/trace/outline/run-figures.ts";
 import { finish } from "../../shared/work.ts";
 import { played } from "../shared/explain/causes/played.ts";
 import { complaints, textOf } from "./scenarios.ts";
 
 const file = "retry-storm.yaml";
 
+const afterPause = ({ phases }: RunFigures) => phases.find(({ begunBy }) => begunBy.includes("fault-end"))!;
+
 it("holds, and all requests still fail 40 s after the pause", () => {
   const { verdict, record } = played("retry-storm");
   expect(complaints(verdict)).toEqual([]);
-  const { after, recovery } = runFigures(record.events).intervals[0]!;
-  expect(after!.failed).toBe(after!.requests);
+  const { figures, recovery } = afterPause(runFigures(record.events));
+  expect(figures!.failed).toBe(figures!.requests);
   expect(recovery!.isRecovered).toBe(false);
   expect(recovery!.ms).toBeGreaterThan(40_000);
 });
@@ -25,7 +27,7 @@ it.each([
   ["client.backoff=200ms", false],
 ])("with %s, it recovers: %s", (setting, isRecovered) => {
   const [, column] = columnsOf(finish(planScenario(parseScenario(textOf(file), file))), [setting]);
-  expect(finish(seedFigures(column!.scenario, 1)).intervals[0]!.recovery).toMatchObject({ isRecovered });
+  expect(afterPause(finish(seedFigures(column!.scenario, 1))).recovery).toMatchObject({ isRecovered });
 });
 
 it("has no failure without the pause", () => {

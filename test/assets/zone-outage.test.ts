@@ -7,9 +7,9 @@ import { complaints } from "./scenarios.ts";
 
 /** During the fault, at the nodes outside eu-c. */
 function failedShare(events: readonly RecordedEvent[]): number {
-  const { title, during } = runFigures(events).intervals[0]!;
-  expect(title).toBe("Zone eu-c cut off");
-  const counts = [1, 2, 4, 5].map((number) => during.byState.running![`node-${number}`]!);
+  const { name, figures } = runFigures(events).phases[1]!;
+  expect(name).toBe("zone eu-c cut off");
+  const counts = [1, 2, 4, 5].map((number) => figures!.byState.running![`node-${number}`]!);
   const sum = (what: "failed" | "requests"): number => counts.reduce((all, each) => all + each[what], 0);
   expect(sum("requests")).toBeGreaterThan(200);
   return sum("failed") / sum("requests");

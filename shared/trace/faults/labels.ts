@@ -59,33 +59,22 @@ export function linksOf(fault: Fault): readonly string[] {
 export const concerns = (fault: Fault, node: string): boolean =>
   "node" in fault ? fault.node === node : linksOf(fault).some((link) => link.split(">").includes(node));
 
-const partitionWords = {
-  majorities: "overlapping majorities",
-  blocked: "blocked",
-  noun: "partition",
-  ofSides: (count: number): string => `${count}-way partition`,
-};
-export type PartitionWords = typeof partitionWords;
-
-export function partitionLabel(
-  { kind, groups, cut, zone }: ModelPartition,
-  words: PartitionWords = partitionWords,
-): string {
+export function partitionLabel({ kind, groups, cut, zone }: ModelPartition): string {
   if (zone !== undefined) {
     const isWhole = cut.length >= 2 * (groups[0]?.length ?? 0) * (groups[1]?.length ?? 0);
     return `zone ${zone} ${isWhole ? "" : "partly "}cut off`;
   }
-  if (kind === "majorities-ring") return words.majorities;
+  if (kind === "majorities-ring") return "overlapping majorities";
   const sides = groups.filter((side) => side.length > 0);
   const [first = [], ...rest] = sides;
-  if (rest.length === 0) return `${linksLabel(cut)} ${words.blocked}`;
+  if (rest.length === 0) return `${linksLabel(cut)} blocked`;
   if (kind === "one-way") return `${nodesLabel(first)} cannot send`;
   const all = sides.flat();
-  if (all.length === 2) return `${linksLabel(cut)} ${words.blocked}`;
+  if (all.length === 2) return `${linksLabel(cut)} blocked`;
   const bridges = [...new Set(all.filter((node, place) => all.indexOf(node) !== place))];
-  if (bridges.length > 0) return `${words.noun}, bridged by ${nodesLabel(bridges)}`;
+  if (bridges.length > 0) return `partition, bridged by ${nodesLabel(bridges)}`;
   const apart = smallerSide(sides);
-  if (apart === null) return words.ofSides(sides.length);
+  if (apart === null) return `${sides.length}-way partition`;
   const isWhole = cut.length >= 2 * apart.length * (all.length - apart.length);
   return `${nodesLabel(apart)} ${isWhole ? "" : "partly "}cut off`;
 }

@@ -85,11 +85,4 @@ export class Lifetimes {
     const next = changes[index];
     return state === "running" && next !== undefined && next.at < to ? next.state : state;
   }
-
-  /** The members that did not run throughout the span. */
-  unavailableDuring(span: TimeSpan): string[] {
-    return [...this.#changes.keys()].filter(
-      (node) => !["running", "removed"].includes(this.stateDuring(node, span)),
-    );
-  }
 }

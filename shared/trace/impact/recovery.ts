@@ -19,7 +19,6 @@ interface Outcome {
 /** The part of `Figures` that a recovery is judged by. */
 interface Figures {
   readonly requests: number;
-  readonly failed: number;
   readonly attempts?: number;
   readonly failures?: FailureCourse;
   readonly witness: string;
@@ -29,8 +28,6 @@ const streak = 20;
 const persistingMin = 5;
 /** So many requests must have followed before a recovery is claimed. */
 const successesMin = 10;
-/** With this share of failures before a fault, failures after it say nothing about its recovery. */
-const baselineShareMax = 0.05;
 
 /** How the failures of a span went on. */
 export interface FailureCourse {
@@ -100,7 +97,7 @@ export function withStuck(
 /** It is plain JSON. */
 export interface Recovery {
   readonly isRecovered: boolean;
-  /** From the end of the fault, or the beginning of the phase, to the beginning of the last failed request. 0 if none has failed. */
+  /** From the beginning of the phase to the beginning of the last failed request. 0 if none has failed. */
   readonly ms: number;
   /** Failures after a recovery. */
   readonly isolated: number;
@@ -110,33 +107,14 @@ export interface Recovery {
   readonly overload?: number;
 }
 
-export interface RecoveryFacts {
-  readonly before: Figures;
-  readonly during: Figures;
-  readonly after: Figures;
-  readonly endedAt: TimeMs;
-  /** The requests a second that the nodes admit together; null if that is not one number. */
-  readonly capacityDuring: (span: TimeSpan) => number | null;
-}
-
-/** Null if the fault has cost no request, or if the requests do not tell. */
-export function recoveryOf({
-  before,
-  during,
-  after,
-  endedAt,
-  capacityDuring,
-}: RecoveryFacts): Recovery | null {
-  if (before.failed >= Math.max(persistingMin, baselineShareMax * before.requests)) return null;
-  if (during.failed === 0 && after.failures?.until == null) return null;
-  return recoveryAfter(after, endedAt, capacityDuring);
-}
-
-/** `after` are the requests from `endedAt` on. Null if they do not tell. */
+/**
+ * `after` are the requests from `endedAt` on. Null if they do not tell. `capacityDuring` gives the requests a second
+ * that the nodes admit together, or null if that is not one number.
+ */
 export function recoveryAfter(
   after: Figures,
   endedAt: TimeMs,
-  capacityDuring: RecoveryFacts["capacityDuring"],
+  capacityDuring: (span: TimeSpan) => number | null,
 ): Recovery | null {
   const { requests, attempts = requests, failures, witness } = after;
   const { until = null, later = { requests, failed: 0 }, persists = false } = failures ?? {};

@@ -6,7 +6,7 @@ import { memoise } from "../../memoise.ts";
 import { capacityIn, describeCapacity } from "../../overload/capacity.ts";
 import { capitalised } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { faultLabel, partitionLabel, type PartitionWords } from "../faults/labels.ts";
+import { faultLabel, partitionLabel } from "../faults/labels.ts";
 import { labSentence } from "../words/lab-sentences.ts";
 import { linkOf, partitionOf } from "../faults/network.ts";
 import { type DetailOf, detailOf, fieldOf, typed } from "../../events/typed.ts";
@@ -133,29 +133,13 @@ export function linksTitle(events: readonly RecordedEvent[]): string {
   return links.length > 2 ? `${links.length} links: ${how}` : faultLabel({ kind: "impaired", links, how });
 }
 
-function partitionTitle(detail: DetailOf<"partition">, words?: PartitionWords): string {
+function partitionTitle(detail: DetailOf<"partition">): string {
   const partition = partitionOf(detail);
-  const label = partitionLabel(partition, words);
+  const label = partitionLabel(partition);
   // The name of a node keeps its case.
   const nodes = [...partition.groups.flat(), ...partition.cut.flatMap((link) => link.split(">"))];
   const opensWithNode = nodes.some((node) => label.startsWith(`${node} `) || label.startsWith(`${node},`));
   return opensWithNode ? label : capitalised(label);
-}
-
-/** The words of 0.9.0. Scripts find a fault in an experiment's field `faults` by its title, so they must not change. */
-const commandedWords: PartitionWords = {
-  majorities: "each node sees another majority",
-  blocked: "cut",
-  noun: "cut",
-  ofSides: (count) => `cut into ${count} sides`,
-};
-
-/** The title in an experiment's field `faults`. Null where it is always that of the row. */
-export function commandedTitle(event: RecordedEvent): string | null {
-  const { name, detail } = typed(event);
-  if (name === "partition") return partitionTitle(detail, commandedWords);
-  // A kill after a tear is a power cut, but its command is still a kill.
-  return name === "kill" ? actOf(event)!.title : null;
 }
 
 function diskAct(node: string, detail: DetailOf<"disk">): Act {

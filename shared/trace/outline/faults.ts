@@ -163,7 +163,6 @@ export class Faults {
       return;
     }
     this.#loads.takeAct(event);
-    this.#periods.noteZone(event);
     const node = fieldOf(event, "node") ?? "";
     for (const founder of detailOf(event, "cluster").nodes ?? []) this.#founders.set(founder, true);
     if (isLab(event, "step")) this.#isScenario.value = true;
@@ -171,8 +170,8 @@ export class Faults {
     if (isLab(event, "connected") || isProcessStart(event)) return this.#started(event, node);
     if (isExit(event)) {
       this.#nameEnding();
-      for (const id of this.#end([`disk ${node}`], event.at)) this.#closeWithNode(id, event.at);
-      // A kill uses a tear up. As a command, the tear lasts until the disk is healed.
+      for (const id of this.#end([`disk ${node}`])) this.#closeWithNode(id, event.at);
+      // A kill uses a tear up.
       if (exitOf(event)!.status === "killed")
         for (const [id, names] of this.#lasting.all)
           if (names.includes(`tear ${node}`)) this.#closeWithNode(id, event.at);
@@ -218,7 +217,7 @@ export class Faults {
 
   /** Returns the id of its row. */
   add(event: RecordedEvent, act: Act): string {
-    for (const id of this.#end(act.ends ?? [], event.at)) this.#endedBy(id, event, act);
+    for (const id of this.#end(act.ends ?? [])) this.#endedBy(id, event, act);
     const ofZone = this.#joinedToZone(event);
     const listed =
       ofZone ?? this.#joinedToEnding(event, act) ?? this.#joined(event, act) ?? this.#listed(event, act);
@@ -227,7 +226,7 @@ export class Faults {
     if (isLab(listed.events[0]!, "heal")) this.#nameHeal(id);
     this.#changes.takeAct(event, act, id, this.#rows.titleOf(id) ?? act.title);
     if (act.kind === "fault" && (act.begins ?? act.ends) === undefined && listed.events.length === 1) {
-      this.#periods.begin(id, event, act.title, event.at);
+      this.#periods.begin(id, event.at, act.title, event.at);
     }
     if (act.begins === undefined) return id;
     // A downtime is followed from its restart on: it may begin after its act, or have begun with an earlier one.
@@ -238,7 +237,7 @@ export class Faults {
     this.#lasting.set(id, [...(this.#lasting.get(id) ?? []), act.begins]);
     // Links that are set before any node runs are the network of a scenario.
     if (this.#lives.all.size > 0 || !isLab(event, "link"))
-      this.#periods.begin(id, listed.events[0]!, this.#rows.titleOf(id) ?? act.title);
+      this.#periods.begin(id, listed.events[0]!.at, this.#rows.titleOf(id) ?? act.title);
     return id;
   }
 
@@ -436,7 +435,7 @@ export class Faults {
   }
 
   /** Returns the rows that have no fault left. */
-  #end(ended: readonly string[], at: TimeMs): string[] {
+  #end(ended: readonly string[]): string[] {
     const rows: string[] = [];
     for (const [id, names] of this.#lasting.all) {
       const left = names.filter((name) => !ended.includes(name) && !ended.includes(name.split(" ")[0]!));
@@ -444,7 +443,6 @@ export class Faults {
       if (left.length > 0) this.#lasting.set(id, left);
       else {
         this.#lasting.delete(id);
-        this.#periods.endCommanded(id, at);
         rows.push(id);
       }
     }

@@ -35,7 +35,6 @@ import { HandRows, isOfConsensus } from "./hand-rows.ts";
 import { Facts } from "./facts.ts";
 import { FaultPeriods } from "./fault-periods.ts";
 import { withImpacts } from "./impacts.ts";
-import type { TimeSpan } from "../search/subject.ts";
 import { FaultStream } from "./fault-stream.ts";
 import { changesModel } from "../faults/intervals.ts";
 
@@ -139,18 +138,6 @@ export class OutlineFold {
     ];
     this.#names = new Set([...kind.names, "stop", "misbehaved", "queue"]);
     this.#revisions = revisions;
-  }
-
-  get faults(): Pick<FaultPeriods, "periods" | "commanded"> {
-    return this.#periods;
-  }
-
-  unavailableDuring(span: TimeSpan): string[] {
-    return this.#parts.stream.model.lifetimes.unavailableDuring(span);
-  }
-
-  capacityDuring(span: TimeSpan): number | null {
-    return this.#throughput.capacityDuring(span);
   }
 
   /** Takes each event once, in any order. */

@@ -27,8 +27,6 @@ function figures(failed: number, ms = 10): PhaseFigures {
 
 const run = (...faults: (readonly [title: string, failed: number, ms?: number])[]): RunFigures => ({
   whole: figures(faults[0]?.[1] ?? 0),
-  faults: [],
-  intervals: [],
   phases: faults.map(([name, failed, ms]) => ({
     name,
     from: 0,

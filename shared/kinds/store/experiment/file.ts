@@ -6,15 +6,11 @@ import { scenarioToYaml } from "../../../scenario/write.ts";
 import { plannedLengthMax } from "../../../text/settings/document.ts";
 import { utf8Length } from "../../../text/utf8.ts";
 import type { Column } from "./columns.ts";
-import { withReleasedWords } from "./overload.ts";
 
 export type ColumnFile = ExperimentResults["experiment.scenario"];
 
 export function columnFileName({ label }: Column): string {
-  const words =
-    withReleasedWords(label)
-      .toLowerCase()
-      .match(/[a-z\d]+/g) ?? [];
+  const words = label.toLowerCase().match(/[a-z\d]+/g) ?? [];
   return `${words.join("-").slice(0, 80)}.yaml`;
 }
 

@@ -74,10 +74,6 @@ const presets = {
   simple: { label: "simple client", policy: undefined },
 } as const;
 
-/** Scripts name the files of saved columns, so these keep the words that a preset had in 0.10.1. */
-export const withReleasedWords = (label: string): string =>
-  label.replace(presets.driver.label, "typical driver");
-
 /** Undefined stands for the simple client. */
 function changedClient(before: RetryPolicy | undefined, change: ClientChange): RetryPolicy | undefined {
   if (typeof change === "string") return presets[change].policy && policyOf(presets[change].policy);

@@ -35,6 +35,11 @@ function session(outcomes: "own" | "all" = "all", kind?: "program" | "system") {
     trace,
     at,
     rows,
+    phases: () =>
+      runFigures(trace.events).phases.map((phase) => ({
+        ...phase,
+        durationMs: (phase.to ?? Infinity) - phase.from,
+      })),
     lines: () => rows().map(({ title, outcome }) => (outcome ? `${title} ${outcome}` : title)),
     compared: () =>
       sideBySide([{ title: "run", runs: [runFigures(trace.events)] }], {
@@ -52,8 +57,8 @@ function session(outcomes: "own" | "all" = "all", kind?: "program" | "system") {
   };
 }
 
-it("shows a kill until the node has started, and keeps the figures of the JSON field", () => {
-  const { trace, at, rows, lines, refused } = session();
+it("shows a kill until the node has started", () => {
+  const { at, rows, lines, phases, refused } = session();
   at(1).lab("kill", { node: "A" });
   at(1.25).lab("restart", { node: "A" });
   refused(2, "A");
@@ -62,14 +67,15 @@ it("shows a kill until the node has started, and keeps the figures of the JSON f
   expect(lines()).toEqual(["A killed for 3 s", "A restarted"]);
   expect(rows()[0]!.subject.span!.to).toBe(justBefore(ready.at));
   expect(rows()[0]!.impact!.sentence).toBe("1 of 1 request failed in the phase “A down”.");
-  expect(runFigures(trace.events)).toMatchObject({
-    faults: [{ during: { requests: 0 } }],
-    intervals: [{ durationMs: 3_000, during: { byState: { starting: { A: { failed: 1 } } } } }],
+  expect(phases()[0]).toMatchObject({
+    name: "A down",
+    durationMs: 3_000,
+    figures: { byState: { starting: { A: { failed: 1 } } } },
   });
 });
 
 it.each(["program", "system"] as const)("shows the kill of a %s until it is ready, not spawned", (kind) => {
-  const { trace, at, lines, served } = session("all", kind);
+  const { trace, at, lines, phases, served } = session("all", kind);
   served(0.5, "B");
   const kill = at(1).lab("kill", { node: "A" });
   at(2).lab("restart", { node: "A" });
@@ -81,10 +87,7 @@ it.each(["program", "system"] as const)("shows the kill of a %s until it is read
   expect(lines()).toEqual(["A killed for 3 s", "A restarted"]);
   expect(bands(eventLog)[0]).toMatchObject({ from: kill.at, to: ready.at });
   expect(standingFaults(eventLog, ready.at - 1).map(faultLabel)).toEqual(["A killed"]);
-  expect(runFigures(trace.events)).toMatchObject({
-    faults: [{ during: { requests: 0 } }],
-    intervals: [{ durationMs: 3_000, during: { requests: 1 } }],
-  });
+  expect(phases()[1]).toMatchObject({ name: "A down", durationMs: 3_000, figures: { requests: 1 } });
   const meanwhile = trace.events.find(({ at: time }) => time > spawn.at)!;
   const { claims } = outageOf(eventLog, "A", meanwhile, meanwhile)!;
   expect(claims[0]).toMatchObject({ kind: "down", at: meanwhile.id });
@@ -109,8 +112,8 @@ it("begins another downtime when a spawned server ends before it is ready", () =
   expect(lines()).toEqual(["A killed for 2 s", "A restarted", "A crashed for 3 s", "A restarted"]);
 });
 
-it("ends a tear with the kill that it turns into a power cut, but not in the JSON field `faults`", () => {
-  const { trace, at, rows, served } = session();
+it("ends a tear with the kill that it turns into a power cut", () => {
+  const { at, rows, phases, served } = session();
   at(1).lab("step", { number: 1 });
   at(1).lab("disk", { node: "A", tear: true });
   served(2, "B");
@@ -122,17 +125,12 @@ it("ends a tear with the kill that it turns into a power cut, but not in the JSO
   at(7).lab("disk", { node: "A", heal: true });
   served(8, "B");
   expect(rows()[0]!.outcome).toBe("until the node went down");
-  const tear = rows()[0]!.title;
-  expect(runFigures(trace.events)).toMatchObject({
-    faults: [
-      { title: tear, alongside: ["A killed"], during: { requests: 2 } },
-      { title: "A killed", alongside: [tear] },
-    ],
-    intervals: [
-      { title: tear, durationMs: 2_000, during: { requests: 1 } },
-      { title: "A lost its power", durationMs: 2_000 },
-    ],
-  });
+  expect(rows()[1]!.title).toBe("A lost its power");
+  expect(phases().slice(0, 3)).toMatchObject([
+    { name: expect.stringContaining(rows()[0]!.title), durationMs: 2_000, figures: { requests: 1 } },
+    { faults: ["A down"], durationMs: 2_000 },
+    { faults: [] },
+  ]);
 });
 
 it("counts no idle time as a time without success", () => {

@@ -39,7 +39,7 @@ interface Played {
   readonly eventLog: EventLog;
   readonly record: readonly Stretch[];
   /** Each pause, and each kill with the start that follows it. */
-  readonly outages: readonly (Stretch & { readonly commandAt: number })[];
+  readonly outages: readonly Stretch[];
 }
 
 async function play(seed: number): Promise<Played> {
@@ -99,7 +99,7 @@ async function play(seed: number): Promise<Played> {
     .filter(({ status }) => status === "killed" || status === "paused")
     .map((each) => {
       const next = record.find(({ node, from }) => node === each.node && from === each.to)!;
-      return { ...each, commandAt: each.to, to: next.status === "starting" ? next.to : each.to };
+      return { ...each, to: next.status === "starting" ? next.to : each.to };
     });
   return { eventLog: EventLog.of(lab.recorded()), record, outages };
 }
@@ -118,15 +118,11 @@ function checkStates({ eventLog, record }: Played): void {
   }
 }
 
-/** The outline, the chart, the diagrams with their captions, and an experiment's JSON. */
-function checkFaults({ eventLog, record, outages }: Played): void {
-  const { faults, intervals } = runFigures(eventLog.all);
-  const requests = factsOf(eventLog).filter(isOutcome);
-  const sent = (from: number, to: number) => requests.filter(({ at }) => from <= at && at < to);
+/** The outline, the chart, and the diagrams with their captions. */
+function checkFaults({ eventLog, outages }: Played): void {
   const charted = chartOf(eventLog)!.faults;
-  for (const { node, status, from, to, commandAt } of outages) {
-    const place = charted.findIndex((each) => isNear(each.from, from));
-    const shown = charted[place]!;
+  for (const { node, status, from, to } of outages) {
+    const shown = charted.find((each) => isNear(each.from, from))!;
     expect(shown.to).toEqual(near(to));
     expect(bands(eventLog)).toContainEqual(expect.objectContaining({ node, from: shown.from, to: shown.to }));
     const timeText = (at: number) => (at - eventLog.first).toFixed(1);
@@ -135,9 +131,18 @@ function checkFaults({ eventLog, record, outages }: Played): void {
     );
     const row = outlineOf(eventLog).rows.find(({ id }) => id === shown.row)!;
     expect(row.outcome).toBe(`for ${duration(shown.to! - shown.from)}`);
+  }
+}
 
+/** The phases of an experiment's JSON count each request once, under the state of its node. */
+function checkPhases({ eventLog, record }: Played): void {
+  const { phases } = runFigures(eventLog.all);
+  const requests = factsOf(eventLog).filter(isOutcome);
+  expect(phases.length).toBeGreaterThan(2);
+  expect(phases.reduce((sum, { figures }) => sum + figures!.requests, 0)).toBe(requests.length);
+  for (const { from, to, figures } of phases) {
     const byState: Record<string, Record<string, { requests: number; failed: number }>> = {};
-    for (const request of sent(from, shown.to!)) {
+    for (const request of requests.filter(({ at }) => from <= at && at < (to ?? Infinity))) {
       const met = record.find(
         (each) =>
           each.node === request.node &&
@@ -150,8 +155,7 @@ function checkFaults({ eventLog, record, outages }: Played): void {
       count.requests += 1;
       count.failed += Number(!request.isOk);
     }
-    expect(intervals[place]).toMatchObject({ durationMs: near(to - from), during: { byState } });
-    expect(faults[place]!.during.requests).toBe(sent(from, commandAt).length);
+    expect(figures).toMatchObject({ byState });
   }
 }
 
@@ -233,5 +237,6 @@ export async function checkOverlappingFaults(seed: number): Promise<void> {
   expect(played.outages.length).toBeGreaterThan(1);
   checkStates(played);
   checkFaults(played);
+  checkPhases(played);
   checkExports(played);
 }

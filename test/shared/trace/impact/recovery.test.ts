@@ -1,11 +1,6 @@
 import { expect, it } from "vitest";
 import { describeRecovery } from "../../../../shared/trace/impact/phases.ts";
-import {
-  failureCourseOf,
-  type RecoveryFacts,
-  recoveryOf,
-  withStuck,
-} from "../../../../shared/trace/impact/recovery.ts";
+import { failureCourseOf, recoveryAfter, withStuck } from "../../../../shared/trace/impact/recovery.ts";
 
 /** One request every 100 ms from time 0: "x" has failed, and "." has succeeded. */
 function figures(pattern: string, attempts = pattern.length) {
@@ -20,7 +15,6 @@ function figures(pattern: string, attempts = pattern.length) {
 }
 
 const [ok, bad] = [(count: number) => ".".repeat(count), (count: number) => "x".repeat(count)];
-const facts = { before: figures(ok(50)), during: figures(bad(50)), endedAt: 0, capacityDuring: () => null };
 
 const phase = {
   name: "",
@@ -33,8 +27,10 @@ const phase = {
   endedBy: null,
   unavailable: [],
 };
-const wordsOf = (others: Pick<RecoveryFacts, "after"> & Partial<RecoveryFacts>) =>
-  describeRecovery({ ...phase, recovery: recoveryOf({ ...facts, ...others })! }, "the fault ended", true);
+const recoveryOf = (after: ReturnType<typeof figures>, capacity: number | null = null) =>
+  recoveryAfter(after, 0, () => capacity);
+const wordsOf = (...facts: Parameters<typeof recoveryOf>) =>
+  describeRecovery({ ...phase, recovery: recoveryOf(...facts)! }, "the fault ended", true);
 
 it.each([
   [ok(30), "recovery was immediate"],
@@ -44,24 +40,22 @@ it.each([
   [bad(420), "the cluster had not recovered 42 s after the fault ended"],
   ["x..".repeat(40), "the cluster had not recovered 12 s after the fault ended"],
 ])("case %#: says how the failures ended", (after, words) => {
-  expect(wordsOf({ after: figures(after) })).toBe(words);
+  expect(wordsOf(figures(after))).toBe(words);
 });
 
 it.each([
-  ["too few requests have followed", { after: figures(bad(2) + ok(5)) }],
-  ["requests failed before the fault too", { before: figures("x.".repeat(25)), after: figures(bad(50)) }],
-  ["the fault has cost no request", { during: figures(ok(50)), after: figures(ok(50)) }],
-  ["requests may be missing", { after: { ...figures(ok(50)), witness: "node" } }],
-])("says nothing when %s", (_, others) => {
-  expect(recoveryOf({ ...facts, ...others })).toBeNull();
+  ["too few requests have followed", figures(bad(2) + ok(5))],
+  ["requests may be missing", { ...figures(ok(50)), witness: "node" }],
+])("says nothing when %s", (_, after) => {
+  expect(recoveryOf(after)).toBeNull();
 });
 
 it("compares the attempts with the capacity", () => {
-  const others = { after: figures(bad(100), 400), capacityDuring: () => 16 };
-  expect(wordsOf(others)).toBe(
+  const after = figures(bad(100), 400);
+  expect(wordsOf(after, 16)).toBe(
     "the cluster had not recovered 10 s after the fault ended, with attempts at 2.5 times its capacity",
   );
-  expect(recoveryOf({ ...facts, ...others })!.retryShare).toBe(0.75);
+  expect(recoveryOf(after, 16)!.retryShare).toBe(0.75);
 });
 
 it.each([

@@ -68,10 +68,10 @@ describe("the client and the capacity", () => {
   });
 
   it.each([
-    ["client=driver", "typical-driver.yaml"],
-    ["client=driver,w=3", "r-2-w-3-typical-driver.yaml"],
+    ["client=driver", "retry-loop.yaml"],
+    ["client=driver,w=3", "r-2-w-3-retry-loop.yaml"],
     ["client=simple", "simple-client.yaml"],
-  ])("save the column %s under the name that 0.10.1 gave it", (setting, name) => {
+  ])("save the column %s under its label", (setting, name) => {
     expect(columnFile(columnsOf(storm, [setting])[1]!, []).file).toBe(name);
   });
 
@@ -187,19 +187,22 @@ describe("the columns", () => {
 
 const offered = (cluster: string) => offerOf(planOf(light, cluster)).offered.map(({ change }) => change);
 
-it("keeps the titles that partitions had in the JSON field `faults` of 0.9.0", () => {
+it("names the phases of partitions as the tables do", () => {
   const { scenario } = planOf(
-    `load: { for: 1s, rate: 5 }
+    `load: { for: 4s, rate: 5 }
 steps:
-  - { at: 100ms, do: { partition: { groups: [[A], [B], [C]] } } }
-  - { at: 300ms, do: { partition: { groups: [[A, B], [B, C]], partial: true } } }
-  - { at: 500ms, do: { isolate: A } }
-  - { at: 700ms, do: { heal: cuts } }`,
+  - { at: 1s, do: { partition: { groups: [[A], [B], [C]] } } }
+  - { at: 2s, do: [{ heal: cuts }, { partition: { groups: [[A, B], [B, C]], partial: true } }] }
+  - { at: 3s, do: [{ heal: cuts }, { isolate: A }] }
+  - { at: 4s, do: { heal: cuts } }`,
     "nodes: [A, B, C]",
   );
-  const { faults, intervals } = finish(seedFigures(scenario, 1));
-  expect(faults.map(({ title }) => title)).toEqual(["Cut into 3 sides", "Cut, bridged by B", "A cut off"]);
-  expect(intervals[0]!.title).toBe("3-way partition");
+  const { phases } = finish(seedFigures(scenario, 1));
+  expect(phases.flatMap(({ faults }) => faults)).toEqual([
+    "3-way partition",
+    "partition, bridged by B",
+    "A cut off",
+  ]);
 });
 
 it("offers only settings that are possible and new", () => {
@@ -264,7 +267,9 @@ describe("a session", () => {
       const again = finish(seedFigures(scenario, 1));
       expect(plan.requests).toBe(seen.whole.requests);
       expect(seen.whole.failed).toBeGreaterThan(0);
-      const during = ({ faults }: typeof seen) => faults.map((fault) => [fault.title, fault.during.byNode]);
+      const during = ({ phases }: typeof seen) =>
+        phases.filter(({ faults }) => faults.length > 0).map((phase) => [phase.name, phase.figures!.byNode]);
+      expect(during(seen).length).toBeGreaterThan(1);
       expect(during(again)).toEqual(during(seen));
     },
   );
