@@ -1,8 +1,7 @@
 /**
  * `npm run programs` runs the programs of ./project on this checkout, or only those that are named.
  *
- * `--on FOLDER` tests another checkout after its `npm ci`, or an installed package. `--of 0.6.0` tries only the promises
- * of that release, and `--withdrawn` also those that a later one has broken for good.
+ * `--on FOLDER` tests another checkout after its `npm ci`, or an installed package.
  */
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -11,7 +10,7 @@ import { parseArgs } from "node:util";
 import { programs, runProgram, thisCheckout } from "./run.ts";
 
 const { values, positionals } = parseArgs({
-  options: { on: { type: "string" }, of: { type: "string" }, withdrawn: { type: "boolean" } },
+  options: { on: { type: "string" } },
   allowPositionals: true,
 });
 
@@ -29,12 +28,8 @@ if (stranger !== undefined) refuse(`There is no program ${stranger}: choose from
 
 // This also builds a checkout whose sources have changed.
 const version = execFileSync(process.execPath, [command, "--version"], { encoding: "utf8" }).trim();
-let tried = 0;
 for (const program of positionals.length > 0 ? positionals : programs) {
-  const { hasPassed, hasTried, output } = await runProgram(program, installed, values);
-  console.log(`${program} on ${version}: ${hasPassed ? "passed" : "FAILED"}\n${output}`);
-  if (hasTried) tried++;
-  if (!hasPassed) process.exitCode = 1;
+  const { hasPassed, hasTried, output } = await runProgram(program, installed);
+  console.log(`${program} on ${version}: ${hasPassed && hasTried ? "passed" : "FAILED"}\n${output}`);
+  if (!hasPassed || !hasTried) process.exitCode = 1;
 }
-if (tried === 0 && process.exitCode === undefined)
-  refuse("No promise was tried: choose another release or program.");

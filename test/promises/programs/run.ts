@@ -1,6 +1,6 @@
 /**
  * Runs a program of ./project as its author would: in a folder of its own, where `lightcone` is an installed package.
- * The programs import nothing else of this repository, so they run on any release.
+ * The programs import nothing else of this repository.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -18,18 +18,10 @@ export const programs = [
 
 export const thisCheckout: string = join(import.meta.dirname, "../../..");
 
-interface Choice {
-  /** Only the promises of this release. Otherwise those of the tested version, and of all before it. */
-  readonly of?: string | undefined;
-  /** Also the promises that the tested version has withdrawn. */
-  readonly withdrawn?: boolean | undefined;
-}
-
 /** `installed` is the folder of a checkout that is built, or of an installed package. */
 export async function runProgram(
   program: string,
   installed: string,
-  { of = "", withdrawn = false }: Choice = {},
 ): Promise<{ hasPassed: boolean; hasTried: boolean; output: string }> {
   const folder = mkdtempSync(join(tmpdir(), "lightcone-programs-"));
   try {
@@ -38,7 +30,7 @@ export async function runProgram(
     cpSync(join(import.meta.dirname, "project"), folder, { recursive: true });
     mkdirSync(join(folder, "node_modules"));
     symlinkSync(installed, join(folder, "node_modules", "lightcone"), "junction");
-    const env = { ...process.env, NO_COLOR: "1", PROMISES_OF: of, PROMISES_WITHDRAWN: withdrawn ? "1" : "" };
+    const env = { ...process.env, NO_COLOR: "1" };
     const child = spawn(process.execPath, ["--test-reporter=spec", `${program}.mjs`], { cwd: folder, env });
     let output = "";
     for (const stream of [child.stdout, child.stderr])

@@ -27,7 +27,7 @@ async function play(context, { loss, operations, retry = false }) {
 const scriptsAndWrites = ["script", "script", "plain", "plain", "length"];
 
 promise(
-  { release: "0.6.0", page: "systems.md", says: "It lasts until `heal: all`, or for so many `times`" },
+  { page: "systems.md", says: "It lasts until `heal: all`, or for so many `times`" },
   async (context) => {
     const { system, answers } = await play(context, {
       loss: { after: "EVAL", times: 1 },
@@ -40,7 +40,6 @@ promise(
 
 promise(
   {
-    release: "0.6.0",
     page: "own-workloads.md",
     says: 'Unless the verdict is "holds", it throws a `VerdictError` with the report',
   },
@@ -60,20 +59,7 @@ promise(
 );
 
 promise(
-  {
-    release: "0.6.0",
-    page: "reference.md",
-    says: "It ends after so many lost answers",
-    withdrawnIn: "0.8.0",
-  },
-  async (context) => {
-    const { answers } = await play(context, { loss: { times: 1 }, operations: scriptsAndWrites });
-    assert.deepEqual(answers, ["unknown", 3, 4, 5, 5]);
-  },
-);
-
-promise(
-  { release: "0.8.0", page: "systems.md", says: "A possible write does not use up `times`" },
+  { page: "systems.md", says: "Up to 32 different possible writes each get their own count of `times`" },
   async (context) => {
     const { system, answers } = await play(context, { loss: { times: 1 }, operations: scriptsAndWrites });
     assert.deepEqual(answers, ["unknown", 3, "unknown", 5, 5]);

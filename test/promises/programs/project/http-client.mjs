@@ -4,10 +4,8 @@ import { join } from "node:path";
 import { lightcone, newFolder, startNode, writeOrders } from "./lightcone.mjs";
 import { promise } from "./promise.mjs";
 
-const manual = { release: "0.6.0", page: "http-api.md" };
-
 promise(
-  { ...manual, says: "With a context, a write replaces the versions of that context" },
+  { page: "http-api.md", says: "With a context, a write replaces the versions of that context" },
   async (context) => {
     const { ask, call } = await startNode(context);
     const colours = async () => {
@@ -29,7 +27,7 @@ promise(
 );
 
 promise(
-  { ...manual, says: 'is answered with `"repeated": true` and not carried out again' },
+  { page: "http-api.md", says: 'returns `"repeated": true` and is not applied again' },
   async (context) => {
     const before = await startNode(context);
     await writeOrders(before, 1, 40);
@@ -50,7 +48,7 @@ promise(
 );
 
 promise(
-  { ...manual, says: "is carried out only when the key has that `value` or `version`" },
+  { page: "http-api.md", says: "is applied only when the key has that `value` or `version`" },
   async (context) => {
     const { ask, call } = await startNode(context);
     const lock = "data/lock?consistency=strong";
@@ -66,11 +64,7 @@ promise(
 );
 
 promise(
-  {
-    release: "0.6.0",
-    page: "recovery.md",
-    says: "With another `--node-id`, `restore` copies the data but not the identity",
-  },
+  { page: "recovery.md", says: "With another `--node-id`, `restore` copies the data but not the identity" },
   async (context) => {
     const original = await startNode(context);
     await original.call("PUT", "data/cart", { value: "milk" });

@@ -42,57 +42,39 @@ async function mirrorWhileGrowing(context, { lab, request, urlOf }) {
   return { until: mirror.until, gone: () => changes().filter(({ gone }) => gone) };
 }
 
-async function assertNothingGoes(context, flags) {
-  const mirror = await mirrorWhileGrowing(context, await startLab(context, flags));
-  // A cleanup begins about two seconds after the join. If it is slower, this test only shows less.
-  await sleep(8_000);
-  assert.deepEqual(
-    mirror.gone().map(({ key }) => key),
-    [],
-  );
-}
+promise({ page: "library.md", says: "A script can do everything that the window does" }, async (context) => {
+  const { lab, request, end } = await startLab(context, forScripts);
+  const storing = new Set();
+  lab.on("events", ({ events }) => {
+    for (const { node, name, key } of events) if (key === "cart" && name === "stored") storing.add(node);
+  });
+  await request("data.put", { node: "node-1", key: "cart", value: "milk", w: 3 });
+  await until(context, () => storing.size === 3);
+
+  await lab.call("node.kill", { node: "node-3" });
+  const { values } = await request("data.get", { node: "node-2", key: "cart" });
+  assert.deepEqual([...new Set(values.map(({ value }) => value))], ["milk"]);
+  await assert.rejects(lab.call("data.get", { node: "node-2", key: "cart", r: 3 }), LabError);
+  await assert.rejects(lab.call("node.kill", { node: "node-9" }), { code: "unknown_node", definite: true });
+  lab.close();
+  assert.equal(await end(), 0);
+});
 
 promise(
-  { release: "0.6.0", page: "library.md", says: "A script can do everything that the window does" },
+  { page: "stability.md", says: "`lightcone lab --no-open` is the lab for scripts" },
   async (context) => {
-    const { lab, request, end } = await startLab(context, forScripts);
-    const storing = new Set();
-    lab.on("events", ({ events }) => {
-      for (const { node, name, key } of events) if (key === "cart" && name === "stored") storing.add(node);
-    });
-    await request("data.put", { node: "node-1", key: "cart", value: "milk", w: 3 });
-    await until(context, () => storing.size === 3);
-
-    await lab.call("node.kill", { node: "node-3" });
-    const { values } = await request("data.get", { node: "node-2", key: "cart" });
-    assert.deepEqual([...new Set(values.map(({ value }) => value))], ["milk"]);
-    await assert.rejects(lab.call("data.get", { node: "node-2", key: "cart", r: 3 }), LabError);
-    await assert.rejects(lab.call("node.kill", { node: "node-9" }), { code: "unknown_node", definite: true });
-    lab.close();
-    assert.equal(await end(), 0);
+    const mirror = await mirrorWhileGrowing(context, await startLab(context, forScripts));
+    // A cleanup begins about two seconds after the join. If it is slower, this test only shows less.
+    await sleep(8_000);
+    assert.deepEqual(
+      mirror.gone().map(({ key }) => key),
+      [],
+    );
   },
 );
 
 promise(
-  { release: "0.6.0", page: "stability.md", says: "`lightcone lab --no-open` is the lab for scripts" },
-  (context) => assertNothingGoes(context, forScripts),
-);
-
-// To a subscriber of 0.6.0, each row that is gone was deleted.
-promise(
   {
-    release: "0.6.0",
-    page: "library.md",
-    says: "Start a lab, and run this with Node",
-    withdrawnIn: "0.8.0",
-    skip: opensBrowser,
-  },
-  (context) => assertNothingGoes(context, forPeople),
-);
-
-promise(
-  {
-    release: "0.8.0",
     page: "http-api.md",
     says: 'A change that also has `"cleanup": true` is not a deletion',
     skip: opensBrowser,
@@ -111,7 +93,6 @@ promise(
 
 promise(
   {
-    release: "0.10.1",
     page: "clusters.md",
     says: "With N = 3 and three zones, each zone has one, so quorums survive the loss of a zone",
   },
@@ -127,35 +108,27 @@ promise(
   },
 );
 
-promise(
-  {
-    release: "0.10.1",
-    page: "overload.md",
-    says: "Further ones get 503 `busy`",
-  },
-  async (context) => {
-    const { lab, request, urlOf } = await startLab(context, forScripts);
-    await request("data.put", { node: "node-1", key: "cart", value: "milk" });
-    const cart = new URL("/api/v1/data/cart", await urlOf(0));
-    const readTogether = () =>
-      Promise.all(
-        keys.map(async () => {
-          const response = await fetch(cart, { headers: { Connection: "close" } });
-          return { status: response.status, ...(await response.json()) };
-        }),
-      );
-    const rejected = async () => (await readTogether()).filter(({ error }) => error?.code === "busy");
+promise({ page: "overload.md", says: "Further ones get 503 `busy`" }, async (context) => {
+  const { lab, request, urlOf } = await startLab(context, forScripts);
+  await request("data.put", { node: "node-1", key: "cart", value: "milk" });
+  const cart = new URL("/api/v1/data/cart", await urlOf(0));
+  const readTogether = () =>
+    Promise.all(
+      keys.map(async () => {
+        const response = await fetch(cart, { headers: { Connection: "close" } });
+        return { status: response.status, ...(await response.json()) };
+      }),
+    );
+  const rejected = async () => (await readTogether()).filter(({ error }) => error?.code === "busy");
 
-    assert.deepEqual(await rejected(), []);
-    await lab.call("capacity.set", { capacity: { rate: 1, queue: 2 } });
-    const [{ status, error }] = await rejected();
-    assert.deepEqual([status, error.definite], [503, true]);
-  },
-);
+  assert.deepEqual(await rejected(), []);
+  await lab.call("capacity.set", { capacity: { rate: 1, queue: 2 } });
+  const [{ status, error }] = await rejected();
+  assert.deepEqual([status, error.definite], [503, true]);
+});
 
 promise(
   {
-    release: "0.10.6",
     page: "lab-commands.md",
     says: "ends all faults, waits for the cluster to settle, reads every key, and judges the recorded requests",
   },
@@ -215,7 +188,7 @@ async function printedBy(...words) {
     .map((line) => JSON.parse(line));
 }
 
-promise({ release: "0.10.1", page: "experiments.md", says: "saves each column as a scenario" }, async () => {
+promise({ page: "experiments.md", says: "saves each column as a scenario" }, async () => {
   const folder = newFolder();
   const columns = join(folder, "columns");
   const [experiment] = await printedBy(
@@ -225,13 +198,13 @@ promise({ release: "0.10.1", page: "experiments.md", says: "saves each column as
     "--seeds=1",
     `--save=${columns}`,
   );
-  assert.deepEqual(readdirSync(columns).sort(), ["1-r-2-w-2-3.yaml", "2-typical-driver.yaml"]);
-  const [{ whole, faults, intervals }] = experiment.columns[1].runs;
+  assert.deepEqual(readdirSync(columns).sort(), ["1-r-2-w-2-3.yaml", "2-retry-loop.yaml"]);
+  const [{ whole, phases }] = experiment.columns[1].runs;
   assert.ok(whole.attempts >= whole.requests);
-  assert.deepEqual([faults.length, intervals.length], [2, 2]);
+  assert.ok(phases.some(({ faults }) => faults.length === 2));
 });
 
-promise({ release: "0.10.6", page: "causes.md", says: "`--json` has them as `time`" }, async () => {
+promise({ page: "causes.md", says: "`--json` has them as `time`" }, async () => {
   const folder = newFolder();
   const run = join(folder, "run");
   const [{ phases }] = await printedBy("simulate", writeScenario(folder), `--out=${run}`);

@@ -12,7 +12,6 @@ export const fileInPackage = (path) =>
 
 const manifest = JSON.parse(readFileSync(fileInPackage("package.json"), "utf8"));
 const command = fileInPackage(manifest.bin.lightcone);
-export const { version } = manifest;
 
 export const newFolder = () => mkdtempSync("data-");
 

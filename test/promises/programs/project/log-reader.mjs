@@ -4,9 +4,7 @@ import { openLog, readLog, replay, validate } from "lightcone/log";
 import { newFolder, ordersIn, startNode, writeOrders } from "./lightcone.mjs";
 import { promise } from "./promise.mjs";
 
-const manual = { release: "0.6.0", page: "library.md" };
-
-promise({ ...manual, says: "each `Mutation` replaces or deletes one `Row` of JSON" }, async () => {
+promise({ page: "library.md", says: "each `Mutation` replaces or deletes one `Row` of JSON" }, async () => {
   const folder = newFolder();
   const log = openLog(folder);
   log.append([{ module: "shop", table: "orders", key: "1", row: { item: "tea" } }]);
@@ -22,23 +20,26 @@ promise({ ...manual, says: "each `Mutation` replaces or deletes one `Row` of JSO
 });
 
 // A row with many idempotency keys is stored as a delta, which must not show in the module's version.
-promise({ ...manual, says: "the tables of one module after these transactions" }, async (context) => {
-  const node = await startNode(context);
-  await writeOrders(node, 1, 40);
-  await node.end("SIGKILL");
+promise(
+  { page: "library.md", says: "the tables of one module after these transactions" },
+  async (context) => {
+    const node = await startNode(context);
+    await writeOrders(node, 1, 40);
+    await node.end("SIGKILL");
 
-  const kv = { name: "kv", version: 1, tables: ["keys"], reducers: {}, queries: {}, migrations: [] };
-  const row = replay(await readLog(node.folder), kv).get("keys", "cart");
-  assert.deepEqual(
-    row.versions.map(({ value }) => value),
-    ["v40"],
-  );
-  assert.equal(ordersIn(row), 40);
-});
+    const kv = { name: "kv", version: 1, tables: ["keys"], reducers: {}, queries: {}, migrations: [] };
+    const row = replay(await readLog(node.folder), kv).get("keys", "cart");
+    assert.deepEqual(
+      row.versions.map(({ value }) => value),
+      ["v40"],
+    );
+    assert.equal(ordersIn(row), 40);
+  },
+);
 
 // After snapshots, the log no longer has the row on which its first delta is based.
 promise(
-  { ...manual, says: "all transactions of such a folder or of a node's data directory" },
+  { page: "library.md", says: "all transactions of such a folder or of a node's data directory" },
   async (context) => {
     const node = await startNode(context);
     await writeOrders(node, 1, 40);

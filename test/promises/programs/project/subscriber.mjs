@@ -4,7 +4,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { ordersIn, startNode, subscribe, writeOrders } from "./lightcone.mjs";
 import { promise } from "./promise.mjs";
 
-const manual = { release: "0.6.0", page: "http-api.md" };
 const keys = { module: "kv", table: "keys" };
 
 const add = (node, name) => node.call("POST", "call/counter/add", { name });
@@ -16,7 +15,7 @@ const untilValue = (subscription, value) =>
 
 promise(
   {
-    ...manual,
+    page: "http-api.md",
     says: "sends each change that was committed after position 12 of the node's log, once and in order",
   },
   async (context) => {
@@ -53,7 +52,7 @@ promise(
 );
 
 // A row with many idempotency keys is stored as a delta, which must not show.
-promise({ ...manual, says: "To resume, connect with your last position as `after`" }, async (context) => {
+promise({ page: "http-api.md", says: "To resume, send your last position as `after`" }, async (context) => {
   const node = await startNode(context);
   const before = await subscribe(context, node.url, { ...keys, after: 0 });
   await writeOrders(node, 1, 37);
@@ -72,7 +71,7 @@ promise({ ...manual, says: "To resume, connect with your last position as `after
 
 // Deletes hardly grow the log, so they bring about no snapshot that would let the node drop their records.
 promise(
-  { release: "0.6.0", page: "recovery.md", says: "the value `needed` keeps the log since the older one" },
+  { page: "recovery.md", says: "the value `needed` keeps the log since the older one" },
   async (context) => {
     const node = await startNode(context);
     const names = Array.from({ length: 200 }, (_, number) => `key-${number}`);
