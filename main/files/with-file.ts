@@ -1,4 +1,4 @@
-/** Keeps a file, or anything else that must be closed, open for the time of one function. */
+/** Keeps a file, or anything else that must be closed, open for the time of one function or block. */
 import { closeSync, openSync } from "node:fs";
 
 export function withFile<Result>(path: string, flags: "r" | "r+", use: (file: number) => Result): Result {
@@ -10,10 +10,6 @@ export function withFile<Result>(path: string, flags: "r" | "r+", use: (file: nu
   }
 }
 
-export function closing<T extends { close(): void }, Result>(open: T, use: (open: T) => Result): Result {
-  try {
-    return use(open);
-  } finally {
-    open.close();
-  }
-}
+/** Lets `using` close anything that has `close`. The databases of better-sqlite3 have no `Symbol.dispose`. */
+export const disposable = <T extends { close(): void }>(open: T): T & Disposable =>
+  Object.assign(open, { [Symbol.dispose]: () => open.close() });

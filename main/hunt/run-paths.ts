@@ -6,7 +6,7 @@
 import { join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
-import { closing } from "../files/with-file.ts";
+import { disposable } from "../files/with-file.ts";
 import { withFormerPaths } from "../scenario/former-paths.ts";
 import { runFiles } from "../scenario/run-file-names.ts";
 import { holdsCopy, rewriteRunFile, RunFiles } from "../scenario/run-files.ts";
@@ -24,10 +24,8 @@ export function fitPaths(folder: string, place = folder): void {
 /** Undefined when the recording is gone or damaged, or has no scenario that this version reads. */
 function recordedScenario(folder: string, place: string): string | undefined {
   try {
-    const source = closing(
-      SessionFile.open(join(folder, runFiles.session), false),
-      (session) => session.source,
-    );
+    using session = disposable(SessionFile.open(join(folder, runFiles.session), false));
+    const { source } = session;
     if (source === null) return undefined;
     return withFormerPaths({ text: source.text, scenario: parseScenario(source.text, source.file) }, place);
   } catch (error) {

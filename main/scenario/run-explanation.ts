@@ -5,7 +5,7 @@ import { failuresIn } from "../../shared/explain/failure.ts";
 import { storedExplanation } from "../../shared/explain/stored.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
-import { closing } from "../files/with-file.ts";
+import { disposable } from "../files/with-file.ts";
 import { SessionFile } from "../sessions/file.ts";
 import { runFiles } from "./run-file-names.ts";
 
@@ -18,10 +18,9 @@ export const closingEvents = (session: SessionFile): RecordedEvent[] =>
 /** That of the run's first failure. Undefined when it has none, or somebody has deleted or damaged its recording. */
 export function readExplanation(folder: string): Explanation | undefined {
   try {
-    return closing(SessionFile.open(join(folder, runFiles.session), false), (session) => {
-      const [stored] = closingEvents(session).flatMap((event) => storedExplanation(event) ?? []);
-      return stored ?? failuresIn(EventLog.of([...session.pages()].flat()))[0]?.explanation;
-    });
+    using session = disposable(SessionFile.open(join(folder, runFiles.session), false));
+    const [stored] = closingEvents(session).flatMap((event) => storedExplanation(event) ?? []);
+    return stored ?? failuresIn(EventLog.of([...session.pages()].flat()))[0]?.explanation;
   } catch {
     return undefined;
   }

@@ -34,7 +34,7 @@ import type { SimulationResult } from "../../shared/simulation/types.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { markFolder } from "../files/mark.ts";
-import { closing } from "../files/with-file.ts";
+import { disposable } from "../files/with-file.ts";
 import { takeLock } from "../lab/lock.ts";
 import { SessionFile, type SessionMeta } from "../sessions/file.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";
@@ -196,7 +196,8 @@ export function openRunFolder(folder: string, options: RunFolderOptions): RunFol
 
 /** Leaves a run that has ended already in the folder. */
 export function leaveRun(folder: string, run: FinishedRun, options: Omit<RunFolderOptions, "text">): void {
-  closing(openRunFolder(folder, { ...options, text: run.text }), (opened) => opened.write(run));
+  using opened = disposable(openRunFolder(folder, { ...options, text: run.text }));
+  opened.write(run);
 }
 
 /** Sets aside files that have a name which the run needs, but were not left by a run. */
@@ -389,10 +390,11 @@ export function readRunFolder(folder: string): {
     const why = error instanceof z.ZodError ? "it is not what a run writes" : (error as Error).message;
     throw badInput(`${path} cannot be read (${why}): name the output folder of a run.`);
   }
-  return closing(SessionFile.open(join(folder, runFiles.session), true), (session) => ({
+  using session = disposable(SessionFile.open(join(folder, runFiles.session), true));
+  return {
     ...run,
     events: [...session.pages()].flat(),
-  }));
+  };
 }
 
 /** Returns the nodes for which a file was written. */
@@ -412,9 +414,8 @@ function writeSession(
   source: Source,
   events: readonly RecordedEvent[],
 ): void {
-  closing(SessionFile.create(path, meta, source), (session) => {
-    for (let from = 0; from < events.length; from += batchEvents) {
-      session.append(events.slice(from, from + batchEvents));
-    }
-  });
+  using session = disposable(SessionFile.create(path, meta, source));
+  for (let from = 0; from < events.length; from += batchEvents) {
+    session.append(events.slice(from, from + batchEvents));
+  }
 }

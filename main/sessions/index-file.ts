@@ -17,7 +17,7 @@ import { type OutlineUpdate, outlineVersion } from "../../shared/trace/outline/r
 import type { SessionChart } from "../../shared/trace/impact/sums.ts";
 import { stateVersion } from "../../shared/trace/state/state.ts";
 import { idsOfKey, type SessionIndex } from "../../shared/trace/state/session-index.ts";
-import { closing } from "../files/with-file.ts";
+import { disposable } from "../files/with-file.ts";
 import type { SessionFile } from "./file.ts";
 
 export const indexSuffix = "-index";
@@ -85,10 +85,9 @@ export function storeIndex(file: SessionFile, index: SessionIndex, version: stri
 
 /** The file is opened for each part, so that it can be deleted at any time. */
 function readPart(path: string, name: string): unknown {
-  return closing(new Database(path, { readonly: true }), (db) => {
-    const value = db.prepare<[string], Buffer>("SELECT value FROM parts WHERE name = ?").pluck().get(name);
-    return value === undefined ? undefined : JSON.parse(inflateSync(value).toString());
-  });
+  using db = disposable(new Database(path, { readonly: true }));
+  const value = db.prepare<[string], Buffer>("SELECT value FROM parts WHERE name = ?").pluck().get(name);
+  return value === undefined ? undefined : JSON.parse(inflateSync(value).toString());
 }
 
 export class IndexFile {

@@ -19,7 +19,7 @@ import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import type { Tables } from "../../shared/node/tables/tables.ts";
 import type { SchemaVersions } from "../../shared/node/tables/types.ts";
-import { closing } from "../files/with-file.ts";
+import { disposable } from "../files/with-file.ts";
 import type { TransactionLog } from "./log/transaction-log.ts";
 import { type StartKinds, type StoreContext, type Stores, storesOf } from "./node-kinds.ts";
 import type { SnapshotStore } from "./snapshots/snapshot-store.ts";
@@ -88,19 +88,18 @@ function writeSnapshot(
   { tables, log, clock, old, versions, downgradeMark }: KindChange,
   snapshots: SnapshotStore,
 ): void {
-  closing(tables.picture(), (picture) => {
-    const head = {
-      position: log.last,
-      clock,
-      at: newestTime(log, old.snapshots),
-      versions,
-      index: picture.index,
-    };
-    const writer = beginMarked(snapshots, head, markFor(downgradeMark, tables));
-    for (let rows = picture.take(rowsAtOnce); rows.length > 0; rows = picture.take(rowsAtOnce))
-      writer.add(rows);
-    writer.finish();
-  });
+  using picture = disposable(tables.picture());
+  const head = {
+    position: log.last,
+    clock,
+    at: newestTime(log, old.snapshots),
+    versions,
+    index: picture.index,
+  };
+  const writer = beginMarked(snapshots, head, markFor(downgradeMark, tables));
+  for (let rows = picture.take(rowsAtOnce); rows.length > 0; rows = picture.take(rowsAtOnce))
+    writer.add(rows);
+  writer.finish();
 }
 
 /** Time of the newest transaction, or of the snapshot without one. */

@@ -12,7 +12,7 @@ import { join } from "node:path";
 import Database from "better-sqlite3";
 import { scratchDir } from "../files/scratch.ts";
 import { TemporaryFolder } from "../files/temporary-folder.ts";
-import { closing } from "../files/with-file.ts";
+import { disposable } from "../files/with-file.ts";
 import { CopyError, isShortage } from "./copy-error.ts";
 import { writeRepairedCopy } from "./pages/repaired-copy.ts";
 
@@ -123,7 +123,8 @@ export function readQuietly<Result>(
   inUse: boolean,
   read: (opened: QuietDatabase) => Result,
 ): Result {
-  return closing(openQuietly(path, inUse), read);
+  using opened = disposable(openQuietly(path, inUse));
+  return read(opened);
 }
 
 const openToRead = (path: string) =>

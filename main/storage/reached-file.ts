@@ -18,7 +18,7 @@
 import { dirname, join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { Position } from "../../shared/node/tables/types.ts";
-import { closing } from "../files/with-file.ts";
+import { disposable } from "../files/with-file.ts";
 import type { DiskFile } from "./disk/disk.ts";
 import { RealDisk } from "./disk/real-disk.ts";
 
@@ -93,14 +93,13 @@ export class ReachedFile {
 
   #read(): Position {
     if (!this.#disk.exists(this.#path)) return 0;
-    return closing(this.#disk.open(this.#path, "read"), (file) => {
-      const bytes = Buffer.alloc(fileBytes);
-      const isWhole = file.size() === fileBytes && file.read(bytes, 0) === fileBytes;
-      if (!isWhole || !bytes.subarray(0, magic.length).equals(magic)) return 0;
-      if (crc32(bytes.subarray(0, crcAt)) !== bytes.readUInt32LE(crcAt)) return 0;
-      const position = Number(bytes.readBigUInt64LE(magic.length));
-      return Number.isSafeInteger(position) ? position : 0;
-    });
+    using file = disposable(this.#disk.open(this.#path, "read"));
+    const bytes = Buffer.alloc(fileBytes);
+    const isWhole = file.size() === fileBytes && file.read(bytes, 0) === fileBytes;
+    if (!isWhole || !bytes.subarray(0, magic.length).equals(magic)) return 0;
+    if (crc32(bytes.subarray(0, crcAt)) !== bytes.readUInt32LE(crcAt)) return 0;
+    const position = Number(bytes.readBigUInt64LE(magic.length));
+    return Number.isSafeInteger(position) ? position : 0;
   }
 
   /** Throws when the file belongs to another program. */

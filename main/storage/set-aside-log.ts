@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { emptyClock } from "../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import type { Committed, Mutation, SchemaVersions } from "../../shared/node/tables/types.ts";
-import { closing } from "../files/with-file.ts";
+import { disposable } from "../files/with-file.ts";
 import type { Disk } from "./disk/disk.ts";
 import { FileLogSource } from "./log/file-log-source.ts";
 import type { LogOwner } from "./log/transaction-log.ts";
@@ -37,17 +37,15 @@ export function writeSetAsideLog(place: SetAsidePlace, what: string, transaction
   const folder = setAsideDirectory(disk, place.dataDir, what, now());
   const dataDir = join(place.dataDir, folder);
   try {
-    closing(
+    using log = disposable(
       new FileLogSource({ disk, dataDir, owner: { node, cluster }, segmentBytes }).open(0).log,
-      (log) => {
-        for (const batch of batchesOf(transactions)) {
-          const { versions } = batch[0]!;
-          if (versions !== null) log.setVersions(versions);
-          log.append(batch, "written");
-        }
-        log.append([], "synced");
-      },
     );
+    for (const batch of batchesOf(transactions)) {
+      const { versions } = batch[0]!;
+      if (versions !== null) log.setVersions(versions);
+      log.append(batch, "written");
+    }
+    log.append([], "synced");
   } catch (error) {
     // Otherwise each new start would leave another part of a copy on a disk that is full.
     rmSync(dataDir, { recursive: true, force: true });

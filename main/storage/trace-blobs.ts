@@ -9,7 +9,7 @@ import { Packr } from "msgpackr";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../../shared/ids.ts";
 import type { Detail, TraceEvent } from "../../shared/events/event.ts";
-import { closing } from "../files/with-file.ts";
+import { disposable } from "../files/with-file.ts";
 import { openNodeDatabaseForReading } from "./node-database.ts";
 import { hasTable } from "./has-table.ts";
 import { NodeMeta } from "./node-meta.ts";
@@ -101,11 +101,10 @@ export function traceReader(database: Database.Database, node: NodeId): TraceRea
  * empty list when the node never made its database. Throws NodeStoreError when the file is not a node's.
  */
 export function readTraceAfter(dataDir: string, life: number, seq: number): TraceEvent[] {
-  const database = openNodeDatabaseForReading(dataDir);
-  if (database === null) return [];
-  return closing(database, () => {
-    if (!hasTable(database, "meta")) return [];
-    const node = new NodeMeta(database).get("node") as NodeId;
-    return traceReader(database, node)(life, seq, Number.POSITIVE_INFINITY);
-  });
+  const opened = openNodeDatabaseForReading(dataDir);
+  if (opened === null) return [];
+  using database = disposable(opened);
+  if (!hasTable(database, "meta")) return [];
+  const node = new NodeMeta(database).get("node") as NodeId;
+  return traceReader(database, node)(life, seq, Number.POSITIVE_INFINITY);
 }

@@ -8,7 +8,7 @@ import { EventLog } from "../../../shared/trace/event-log.ts";
 import { eventAt } from "../../../shared/checks/recorded/event-refs.ts";
 import { readJsonFile } from "../../files/json.ts";
 import { isSqlite } from "../../files/text.ts";
-import { closing } from "../../files/with-file.ts";
+import { disposable } from "../../files/with-file.ts";
 import { closingEvents } from "../../scenario/run-explanation.ts";
 import { RunFiles, sha256Of } from "../../scenario/run-files.ts";
 import { runFiles } from "../../scenario/run-file-names.ts";
@@ -36,9 +36,9 @@ export function withRecording(checked: Checked, file: string): Checked {
   const timed = { ...checked, startMs: isOfRun ? historyStartMs : undefined };
   if (checked.verdict.counterExample === undefined) return timed;
   try {
-    const session = SessionFile.open(isSession ? file : join(folder, runFiles.session), false);
-    const eventLog = closing(session, () =>
-      EventLog.of(session.last > eventsMax ? closingEvents(session) : [...session.pages()].flat()),
+    using session = disposable(SessionFile.open(isSession ? file : join(folder, runFiles.session), false));
+    const eventLog = EventLog.of(
+      session.last > eventsMax ? closingEvents(session) : [...session.pages()].flat(),
     );
     const ofRun = isOfRun ? resultOfRun(checked, folder) : undefined;
     return {

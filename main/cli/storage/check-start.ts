@@ -4,7 +4,7 @@
  * (../../storage/recovery/recover).
  */
 import { existsSync } from "node:fs";
-import { closing } from "../../files/with-file.ts";
+import { disposable } from "../../files/with-file.ts";
 import { CopyError } from "../../storage/copy-error.ts";
 import { RealDisk } from "../../storage/disk/real-disk.ts";
 import { FileLogSource } from "../../storage/log/file-log-source.ts";
@@ -56,8 +56,10 @@ function lossesAtStart(
   const find = (database: QuietDatabase["database"] | null): Damage[] => {
     const kinds = (database && readKinds(new NodeMeta(database))) ?? foundKinds({ disk, dataDir });
     if (kinds === null || kinds.log === "memory") return [];
-    const list = () =>
-      closing(readOnlySnapshots(kinds.base, database!, dataDir, owner), (snapshots) => snapshots.list());
+    const list = () => {
+      using snapshots = disposable(readOnlySnapshots(kinds.base, database!, dataDir, owner));
+      return snapshots.list();
+    };
     const infos = list();
     const info = infos.find(({ name }) => !damaged.has(name)) ?? null;
     const base = { info, position: info?.position ?? 0, newest: infos[0] ?? null };

@@ -4,7 +4,7 @@ import Database from "better-sqlite3";
 import type { CommandResults } from "../../../shared/contract/contract.ts";
 import { badInput, LabError } from "../../../shared/contract/errors.ts";
 import type { RecordView } from "../../../shared/contract/storage.ts";
-import { closing } from "../../files/with-file.ts";
+import { disposable } from "../../files/with-file.ts";
 import { RealDisk } from "../../storage/disk/real-disk.ts";
 import {
   type MeaningOf,
@@ -66,7 +66,9 @@ export function withRecords<Result>(
       if (!segmentName.test(file)) throw badInput(`${file} holds no log: name a segment or ${logTable}.`);
       return read(segmentRecords(new RealDisk(), path, file, after, meaningOf));
     }
-    return closing(openDatabaseOf(of), ({ database }) => read(tableRecords(database, after, meaningOf)));
+    using opened = disposable(openDatabaseOf(of));
+    const { database } = opened;
+    return read(tableRecords(database, after, meaningOf));
   } catch (error) {
     throw asLabError(error, file);
   }

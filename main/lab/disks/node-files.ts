@@ -4,7 +4,7 @@ import { join } from "node:path";
 import Database from "better-sqlite3";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import { closing } from "../../files/with-file.ts";
+import { disposable } from "../../files/with-file.ts";
 import { FileClockStore } from "../../storage/clocks/file-clock-store.ts";
 import { deleteNodeFiles } from "../../storage/directory-contents.ts";
 import { isDirectoryInUse } from "../../storage/directory-lock.ts";
@@ -37,11 +37,11 @@ export function clusterOf(dataDir: string): string | null {
   const path = databasePath(dataDir);
   if (!existsSync(path)) return null;
   try {
-    return closing(openQuietly(path, isDirectoryInUse(dataDir)), ({ database }) => {
-      if (database.pragma("application_id", { simple: true }) !== applicationId) return null;
-      const note = database.prepare<[], string>("SELECT value FROM meta WHERE name = 'cluster'");
-      return note.pluck().get() ?? null;
-    });
+    using opened = disposable(openQuietly(path, isDirectoryInUse(dataDir)));
+    const { database } = opened;
+    if (database.pragma("application_id", { simple: true }) !== applicationId) return null;
+    const note = database.prepare<[], string>("SELECT value FROM meta WHERE name = 'cluster'");
+    return note.pluck().get() ?? null;
   } catch {
     return null; // The file may be anything.
   }
@@ -50,8 +50,14 @@ export function clusterOf(dataDir: string): string | null {
 /** Removes the node's clock from every built-in store. Its data stays. */
 export function loseClock(node: string, dataDir: string): void {
   const [id, path, clocks] = [asNodeId(node), databasePath(dataDir), join(dataDir, "clocks")];
-  if (existsSync(path)) closing(new Database(path), (database) => new SqliteClockStore(database).delete(id));
-  if (existsSync(clocks)) closing(new FileClockStore(clocks), (store) => store.delete(id));
+  if (existsSync(path)) {
+    using database = disposable(new Database(path));
+    new SqliteClockStore(database).delete(id);
+  }
+  if (existsSync(clocks)) {
+    using store = disposable(new FileClockStore(clocks));
+    store.delete(id);
+  }
 }
 
 /** Deletes the node's data, so that it starts as a new node. Files that it has not written stay. */

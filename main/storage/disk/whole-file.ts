@@ -9,25 +9,23 @@
  * opening. Source: Pillai et al. 2014, "All File Systems Are Not Created Equal", §4 (atomic replace via rename).
  */
 import { dirname } from "node:path";
-import { closing } from "../../files/with-file.ts";
+import { disposable } from "../../files/with-file.ts";
 import type { Disk, DiskFile } from "./disk.ts";
 
 export const temporarySuffix = ".tmp";
 
 /** Reads the file as a whole, or up to `bytesMax`. */
 export function readWhole(disk: Disk, path: string, bytesMax = Number.POSITIVE_INFINITY): Buffer {
-  return closing(disk.open(path, "read"), (file) => {
-    const bytes = Buffer.allocUnsafe(Math.min(file.size(), bytesMax));
-    return bytes.subarray(0, file.read(bytes, 0));
-  });
+  using file = disposable(disk.open(path, "read"));
+  const bytes = Buffer.allocUnsafe(Math.min(file.size(), bytesMax));
+  return bytes.subarray(0, file.read(bytes, 0));
 }
 
 /** Writes the bytes, flushes the file and closes it. */
-export function writeAndClose(file: DiskFile, bytes: Uint8Array, at: number): void {
-  closing(file, () => {
-    file.write(bytes, at);
-    file.sync();
-  });
+export function writeAndClose(opened: DiskFile, bytes: Uint8Array, at: number): void {
+  using file = disposable(opened);
+  file.write(bytes, at);
+  file.sync();
 }
 
 /**

@@ -8,7 +8,7 @@
  * segments only get their length.
  */
 import { join } from "node:path";
-import { closing } from "../../files/with-file.ts";
+import { disposable } from "../../files/with-file.ts";
 import type { Disk, DiskFile } from "../disk/disk.ts";
 import { temporarySuffix } from "../disk/whole-file.ts";
 import { decodeHead, encodeHead, headBytes, logFormat, type SegmentHead } from "./segment-head.ts";
@@ -51,12 +51,13 @@ export function makeSegment(
   const path = join(dir, segmentName(head.number));
   const temporary = path + temporarySuffix;
   disk.remove(temporary);
-  closing(disk.open(temporary, "create"), (file) => {
+  {
+    using file = disposable(disk.open(temporary, "create"));
     file.write(Buffer.concat([encodeHead(head), records]), 0);
     if (appends === "synced") fillWithZeros(file, headBytes + records.length, head.bytes);
     else file.truncate(head.bytes);
     file.sync();
-  });
+  }
   disk.rename(temporary, path);
   disk.syncDirectory(dir);
 }

@@ -3,7 +3,7 @@
  * dropped.
  */
 import type { Committed, Position } from "../../../shared/node/tables/types.ts";
-import { closing } from "../../files/with-file.ts";
+import { disposable } from "../../files/with-file.ts";
 import type { Disk } from "../disk/disk.ts";
 import { type FoundDamage, unsound } from "./damage.ts";
 import { cannotRead } from "./file-scan.ts";
@@ -86,10 +86,9 @@ function stretchAt({ at, next, position }: Walk, offset: number, file: string): 
 
 function readBytes(disk: Disk, path: string, from: number, to: number): Buffer {
   try {
-    return closing(disk.open(path, "read"), (file) => {
-      const bytes = Buffer.allocUnsafe(to - from);
-      return bytes.subarray(0, file.read(bytes, from));
-    });
+    using file = disposable(disk.open(path, "read"));
+    const bytes = Buffer.allocUnsafe(to - from);
+    return bytes.subarray(0, file.read(bytes, from));
   } catch (error) {
     throw cannotRead(path, error);
   }

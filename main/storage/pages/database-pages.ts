@@ -6,7 +6,7 @@
  * Source: "Database File Format", sqlite.org/fileformat.html, §1.5 (free pages) and §4 (the write-ahead log).
  */
 import { closeSync, existsSync, fstatSync, openSync, readSync } from "node:fs";
-import { closing } from "../../files/with-file.ts";
+import { disposable } from "../../files/with-file.ts";
 import { headerBytes, isNodePage, pageBytesOf, wrongField } from "./header.ts";
 
 const walHeaderBytes = 32;
@@ -123,13 +123,12 @@ function walChecksum(isBigEndian: boolean): (parts: readonly Buffer[], stored: B
 /** What is wrong with the header of a node's database. Null also when the file is no node's, or cannot be opened. */
 export function headerDamage(path: string): string | null {
   try {
-    return closing(new DatabasePages(path), (pages) => {
-      if (!isNodePage(pages.page(1)) || pages.wrongField === null) return null;
-      // After a crash, the write-ahead log may have a newer first page, which replaces this one.
-      pages.applyWal(`${path}-wal`);
-      const field = pages.wrongField;
-      return field === null ? null : `its header has a wrong ${field}`;
-    });
+    using pages = disposable(new DatabasePages(path));
+    if (!isNodePage(pages.page(1)) || pages.wrongField === null) return null;
+    // After a crash, the write-ahead log may have a newer first page, which replaces this one.
+    pages.applyWal(`${path}-wal`);
+    const field = pages.wrongField;
+    return field === null ? null : `its header has a wrong ${field}`;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === undefined) throw error;
     return null;

@@ -5,30 +5,30 @@
  */
 import { closeSync, openSync, rmSync, writeFileSync } from "node:fs";
 import Database from "better-sqlite3";
-import { closing } from "../../files/with-file.ts";
+import { disposable } from "../../files/with-file.ts";
 import { DatabasePages } from "./database-pages.ts";
 import { headerBytes, reservedBytesOf, soundHeader } from "./header.ts";
 import { findLostTables, type LostTables } from "./lost-tables.ts";
 
 /** Returns false, and writes nothing, when SQLite would read no more from a copy than from the original. */
 export function writeRepairedCopy(path: string, copy: string): boolean {
-  return closing(new DatabasePages(path), (pages) => {
-    const wrongInFile = pages.wrongField;
-    pages.applyWal(`${path}-wal`);
-    const lost = findLostTables(pages);
-    const isOnlyHeader = !lost.isSchemaLost && (pages.wrongField ?? wrongInFile) !== null;
-    if (lost.tables.length === 0 && !isOnlyHeader) return false;
-    try {
-      copyPages(pages, copy, lost.isSchemaLost);
-      closing(new Database(copy), (database) => replaceTables(database, lost));
-    } catch (error) {
-      rmSync(copy, { force: true });
-      // The schema has damage that only SQLite notices.
-      if (/^SQLITE_(CORRUPT|NOTADB|ERROR)/.test((error as NodeJS.ErrnoException).code ?? "")) return false;
-      throw error;
-    }
-    return true;
-  });
+  using pages = disposable(new DatabasePages(path));
+  const wrongInFile = pages.wrongField;
+  pages.applyWal(`${path}-wal`);
+  const lost = findLostTables(pages);
+  const isOnlyHeader = !lost.isSchemaLost && (pages.wrongField ?? wrongInFile) !== null;
+  if (lost.tables.length === 0 && !isOnlyHeader) return false;
+  try {
+    copyPages(pages, copy, lost.isSchemaLost);
+    using database = disposable(new Database(copy));
+    replaceTables(database, lost);
+  } catch (error) {
+    rmSync(copy, { force: true });
+    // The schema has damage that only SQLite notices.
+    if (/^SQLITE_(CORRUPT|NOTADB|ERROR)/.test((error as NodeJS.ErrnoException).code ?? "")) return false;
+    throw error;
+  }
+  return true;
 }
 
 function copyPages(pages: DatabasePages, copy: string, isSchemaLost: boolean): void {

@@ -9,7 +9,7 @@
  */
 import { join } from "node:path";
 import type { TimeMs } from "../../../shared/ids.ts";
-import { closing } from "../../files/with-file.ts";
+import { disposable } from "../../files/with-file.ts";
 import type { Disk } from "../disk/disk.ts";
 import type { LogOwner } from "../log/transaction-log.ts";
 import { setAsideDirectory } from "../set-aside.ts";
@@ -70,7 +70,8 @@ export class FileSnapshotStore extends FramedStore implements SnapshotStore {
     const name = this.#nameOf(position);
     if (!this.#options.disk.exists(this.#path(name))) throw missing(String(position));
     const open = () => this.#open(name);
-    return closing(open(), (bytes) => snapshotOf(infoOf(bytes, this.#options.owner), open));
+    using bytes = disposable(open());
+    return snapshotOf(infoOf(bytes, this.#options.owner), open);
   }
 
   prune(count: number): void {

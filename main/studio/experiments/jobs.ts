@@ -14,7 +14,7 @@ import { ScenarioError } from "../../../shared/scenario/parse.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
 import { finish, type Work } from "../../../shared/work.ts";
-import { closing } from "../../files/with-file.ts";
+import { disposable } from "../../files/with-file.ts";
 
 export type Jobs = typeof jobs;
 export type News = { readonly share: number } | { readonly result: unknown } | { readonly refusal: string };
@@ -41,7 +41,8 @@ const jobs = {
     { check, isMeasured }: { readonly check: boolean; readonly isMeasured: boolean },
   ) {
     const { SessionFile } = await import("../../sessions/file.ts");
-    return closing(SessionFile.open(path, check), (file) => ({
+    using file = disposable(SessionFile.open(path, check));
+    return {
       ...finish(
         planSession({
           name: file.meta.name,
@@ -51,7 +52,7 @@ const jobs = {
         }),
       ),
       measured: isMeasured ? measuredIn(file.pages()) : undefined,
-    }));
+    };
   },
   figures: (scenario: Scenario, seed: number) => reporting(seedFigures(scenario, seed)),
   file: columnFile,

@@ -12,7 +12,7 @@ export const diskStores: readonly BrokenStore[] = [
   {
     name: "file-not-flushed",
     rule: "a file is flushed before it takes its name",
-    edits: [disk("whole-file", "file.write(bytes, at);\n    file.sync();", "file.write(bytes, at);")],
+    edits: [disk("whole-file", "file.write(bytes, at);\n  file.sync();", "file.write(bytes, at);")],
     foundBy: "test/main/storage/clocks/file-clock-store.test.ts",
     breaks: "at every write",
   },

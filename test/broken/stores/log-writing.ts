@@ -81,7 +81,7 @@ export const logWritingStores: readonly BrokenStore[] = [
   {
     name: "segment-not-flushed",
     rule: "a segment is on the disk before it gets its name",
-    edits: [log("segment-files", "    file.sync();\n  });", "  });")],
+    edits: [log("segment-files", "    file.sync();\n  }\n  disk.rename(", "  }\n  disk.rename(")],
     foundBy: at("tail"),
     breaks: "survives any loss of power: what was flushed is there, what is there was written",
   },

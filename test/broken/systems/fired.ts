@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { closing } from "../../../main/files/with-file.ts";
+import { disposable } from "../../../main/files/with-file.ts";
 import { SessionFile } from "../../../main/sessions/file.ts";
 import { storedExplanation } from "../../../shared/explain/stored.ts";
 import type { StepList } from "../../../shared/explain/steps/types.ts";
@@ -113,8 +113,8 @@ function findMistake(folder: string, eventLog: EventLog, list: StepList): Showin
 
 /** Reads the run that `play` has left in a folder. */
 export function examineProof(folder: string): Showing | null {
-  const session = SessionFile.open(join(folder, "run/session.lightcone"), false);
-  const eventLog = EventLog.of(closing(session, () => [...session.pages()].flat()));
+  using session = disposable(SessionFile.open(join(folder, "run/session.lightcone"), false));
+  const eventLog = EventLog.of([...session.pages()].flat());
   const [explanation] = eventLog.lab.flatMap((event) => storedExplanation(event) ?? []);
   if (explanation?.list === undefined) throw new Error("The failure has no list of steps.");
   return findMistake(folder, eventLog, explanation.list);

@@ -2,7 +2,7 @@ import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { beforeEach, describe, expect, it } from "vitest";
-import { closing } from "../../../main/files/with-file.ts";
+import { disposable } from "../../../main/files/with-file.ts";
 import { Sessions } from "../../../main/sessions/sessions.ts";
 import { noAnnotations, parseAnnotations } from "../../../shared/contract/annotations.ts";
 import { eventsOf } from "../lab/events.ts";
@@ -77,17 +77,20 @@ describe("annotations", () => {
   });
 });
 
-const metaOf = (path: string, key: string) =>
-  closing(new Database(path), (db) => db.prepare("SELECT value FROM meta WHERE key = ?").pluck().get(key));
+const metaOf = (path: string, key: string) => {
+  using db = disposable(new Database(path));
+  return db.prepare("SELECT value FROM meta WHERE key = ?").pluck().get(key);
+};
 
 /** A closed recording, into which another program has written slides or notes. */
 function withStored(text: string | Buffer, key = "slides"): { id: string; path: string } {
   const info = record();
   sessions.close();
-  closing(new Database(info.path), (db) => {
+  {
+    using db = disposable(new Database(info.path));
     db.prepare("INSERT INTO meta VALUES (?, ?)").run(key, text);
     db.pragma("user_version = 0");
-  });
+  }
   return info;
 }
 
@@ -130,9 +133,10 @@ describe("added slides", () => {
     expect([sessions.annotations(id).deck, sessions.open(id).note]).toEqual([deck, undefined]);
 
     const cut = '{"format":1,"slides":[{';
-    closing(new Database(path), (db) =>
-      db.prepare("UPDATE meta SET value = ? WHERE key = 'slides'").run(cut),
-    );
+    {
+      using db = disposable(new Database(path));
+      db.prepare("UPDATE meta SET value = ? WHERE key = 'slides'").run(cut);
+    }
     expect(sessions.annotations(id).deck).toBeUndefined();
     expect(sessions.list()[0]!.note).toContain("cut short");
     sessions.annotate(id, change);

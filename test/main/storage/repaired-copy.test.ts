@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { closing } from "../../../main/files/with-file.ts";
+import { disposable } from "../../../main/files/with-file.ts";
 import { NodeStore } from "../../../main/storage/node-store.ts";
 import { inProcess } from "../../command/in-process.ts";
 import { sweepOver } from "../../sweep.ts";
@@ -52,13 +52,12 @@ const zeroPages =
 
 /** The keys that a start serves or withholds, with their right values. */
 function rebuilt(): string[] {
-  return closing(new NodeStore(storeOptions(dir, { sync: "off", ...withSeed })), (store) => {
-    const { keys: served, held = [] } = restoredOf(store);
-    return [...served, ...held.map(({ key, state }) => [key, state] as const)]
-      .filter(([key, state]) => state.versions[0]!.value === valueOf(key))
-      .map(([key]) => key)
-      .toSorted();
-  });
+  using store = disposable(new NodeStore(storeOptions(dir, { sync: "off", ...withSeed })));
+  const { keys: served, held = [] } = restoredOf(store);
+  return [...served, ...held.map(({ key, state }) => [key, state] as const)]
+    .filter(([key, state]) => state.versions[0]!.value === valueOf(key))
+    .map(([key]) => key)
+    .toSorted();
 }
 
 /** The keys in the damaged database itself, without the copy that the start has made of them. */
@@ -117,11 +116,10 @@ it("does not take a log that has lost its root and its last leaf for a shorter o
   const last = Math.floor(readFileSync(join(stopped, "node.db")).lastIndexOf(valueOf("k119")) / 4_096) + 1;
   damage(stopped, zeroPages(pagesOf(stopped, "transaction_log")[0]!, last));
   rmSync(join(dir, "log-reached"));
-  closing(new NodeStore(storeOptions(dir, withSeed)), (store) => {
-    expect(restoredOf(store).rebuild).toBe(true);
-    expect(restoredOf(store).held!.length).toBeGreaterThan(100);
-    expect(store.log.last).toBeGreaterThan(1_000_000);
-  });
+  using store = disposable(new NodeStore(storeOptions(dir, withSeed)));
+  expect(restoredOf(store).rebuild).toBe(true);
+  expect(restoredOf(store).held!.length).toBeGreaterThan(100);
+  expect(store.log.last).toBeGreaterThan(1_000_000);
 });
 
 it("validate finds a wrong field that SQLite accepts", () => {

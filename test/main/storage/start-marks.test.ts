@@ -3,7 +3,7 @@ import { cpSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } fr
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { closing } from "../../../main/files/with-file.ts";
+import { disposable } from "../../../main/files/with-file.ts";
 import { readLog } from "../../../main/kinds/store/library/log.ts";
 import { storeLayout } from "../../../main/kinds/store/storage/layout.ts";
 import { openNodeDatabaseForReading } from "../../../main/storage/node-database.ts";
@@ -25,8 +25,10 @@ function killed(dir: string): string {
   return copy;
 }
 
-const formatOf = (dir: string) =>
-  closing(openNodeDatabaseForReading(dir)!, (database) => database.pragma("user_version", { simple: true }));
+const formatOf = (dir: string) => {
+  using database = disposable(openNodeDatabaseForReading(dir)!);
+  return database.pragma("user_version", { simple: true });
+};
 
 const layoutWith = (zone?: string) => ({
   hasZones: storeLayout(asNodeId("A"), [], undefined, zone).hasZones,
@@ -65,11 +67,12 @@ describe.each(["sqlite", "file"] as const)("with stores of kind %s", (kind) => {
 
   it("has a format of its own from before the first write with a zone, until no row depends on zones", () => {
     const [dir, settings] = [folder(), { n: 3, virtualNodes: 150, w: 2 }];
-    closing(open(dir, layoutWith("eu-a")), (store) => {
+    {
+      using store = disposable(open(dir, layoutWith("eu-a")));
       store.beginLife(1);
       expect(formatOf(killed(dir))).toBe(6);
       store.commit(batchOf({ kind: "ring", settings: { ...settings, zone: "eu-a" } }));
-    });
+    }
     const store = open(dir, layoutWith());
     store.beginLife(2);
     expect(formatOf(killed(dir))).toBe(6);
@@ -96,7 +99,10 @@ describe.each(["sqlite", "file"] as const)("with stores of kind %s", (kind) => {
     const first = folder();
     open(first, { sync: "off" }).beginLife(1);
     const dir = killed(first);
-    closing(open(dir), (store) => store.beginLife(2));
+    {
+      using store = disposable(open(dir));
+      store.beginLife(2);
+    }
     const store = open(dir);
     store.beginLife(3);
     expect(isUnflushed(dir)).toBe(true);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import Database from "better-sqlite3";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { openSnapshotFile } from "../../../main/cli/storage/snapshot-file.ts";
-import { closing } from "../../../main/files/with-file.ts";
+import { disposable } from "../../../main/files/with-file.ts";
 import { readLog } from "../../../main/kinds/store/library/log.ts";
 import { replay } from "../../../main/kinds/store/library/runtime.ts";
 import { markUnconfirmed } from "../../../main/storage/start-marks.ts";
@@ -35,7 +35,10 @@ async function restored(file: string): Promise<string> {
   run("restore", file, dataDir);
   const old = cluster.spawn("node-1", await freePort(), { entry: entries["0.8.0"] }, dataDir);
   await expect(old.ready()).rejects.toThrow("has format 5");
-  closing(new Database(join(dataDir, "node.db")), (database) => markUnconfirmed(database, false));
+  {
+    using database = disposable(new Database(join(dataDir, "node.db")));
+    markUnconfirmed(database, false);
+  }
   return dataDir;
 }
 
@@ -98,7 +101,8 @@ describe.each(["sqlite", "file"])("with a log and snapshots of kind %s", (kind) 
     const [backup = join(cluster.root, "backup")] = globSync(join(first.dataDir, "snapshots/*.snapshot"));
     if (kind === "sqlite") {
       run("snapshot", first.dataDir, "--out", backup);
-      expect(closing(openSnapshotFile(backup), ({ head }) => head.head.versions["kv"])).toBe(2);
+      using file = disposable(openSnapshotFile(backup));
+      expect(file.head.head.versions["kv"]).toBe(2);
     }
     await expectMarked(await restored(backup), keys);
     await (await cluster.restart(first, { flags })).signal("SIGKILL");

@@ -22,7 +22,7 @@ import { markOfLoss } from "../../../../shared/kinds/store/replica/durable.ts";
 import type { RingSettings } from "../../../../shared/kinds/store/replication/rebalance/start-decision.ts";
 import { isMemberName } from "../../../../shared/kinds/store/strong/rows.ts";
 import { kindOfFolder, markFolder, markName } from "../../../files/mark.ts";
-import { closing } from "../../../files/with-file.ts";
+import { disposable } from "../../../files/with-file.ts";
 import { FileClockStore } from "../../../storage/clocks/file-clock-store.ts";
 import { SqliteClockStore } from "../../../storage/clocks/sqlite-clock-store.ts";
 import { lockDirectory } from "../../../storage/directory-lock.ts";
@@ -71,40 +71,39 @@ export interface Restored {
 /** The snapshot must have been checked completely before. When this refuses, nothing was changed. */
 export function restore(options: RestoreOptions, formerOwner: LogOwner | null): Restored {
   const { file, dataDir, force } = options;
-  return closing(openSnapshotFile(file), (source) => {
-    const from = { owner: ownerIn(source.head), head: source.head.head };
-    const owner = ownerFor(options, from.owner, formerOwner);
-    if (contentsOf(dataDir).length > 0 && !force) {
-      throw new Error(
-        `${dataDir} is not empty: restore into a new directory, or use --force to move its contents aside.`,
-      );
-    }
-    const isSameNode = owner.node === from.owner.node;
-    // The former owner of the directory goes back in time, whoever made the snapshot.
-    const goesBack = isSameNode || owner.node === formerOwner?.node;
-    const own = new Tables();
-    const rows = restoredRows(source.rows(), own, isSameNode, goesBack);
-    const head = headFor(owner.node, from.head);
-    makeDirectory(dataDir);
-    const lock = lockDirectory(dataDir);
-    try {
-      const foreign = quarantineForeignFolder(dataDir);
-      const info = make(dataDir, (dir) => {
-        const mark = missingMark(kv.downgradeMark, head, source.rows());
-        writeClockFile(dir, owner.node, head.clock);
-        return write(dir, owner, head, rows, mark, goesBack);
-      });
-      return {
-        owner,
-        from,
-        ring: own.row("node", "self", "ring") as unknown as RingSettings | undefined,
-        info: { ...info, rows: info.rows - Number(goesBack) },
-        movedTo: swapContents(dataDir) ?? foreign,
-      };
-    } finally {
-      lock.release();
-    }
-  });
+  using source = disposable(openSnapshotFile(file));
+  const from = { owner: ownerIn(source.head), head: source.head.head };
+  const owner = ownerFor(options, from.owner, formerOwner);
+  if (contentsOf(dataDir).length > 0 && !force) {
+    throw new Error(
+      `${dataDir} is not empty: restore into a new directory, or use --force to move its contents aside.`,
+    );
+  }
+  const isSameNode = owner.node === from.owner.node;
+  // The former owner of the directory goes back in time, whoever made the snapshot.
+  const goesBack = isSameNode || owner.node === formerOwner?.node;
+  const own = new Tables();
+  const rows = restoredRows(source.rows(), own, isSameNode, goesBack);
+  const head = headFor(owner.node, from.head);
+  makeDirectory(dataDir);
+  const lock = lockDirectory(dataDir);
+  try {
+    const foreign = quarantineForeignFolder(dataDir);
+    const info = make(dataDir, (dir) => {
+      const mark = missingMark(kv.downgradeMark, head, source.rows());
+      writeClockFile(dir, owner.node, head.clock);
+      return write(dir, owner, head, rows, mark, goesBack);
+    });
+    return {
+      owner,
+      from,
+      ring: own.row("node", "self", "ring") as unknown as RingSettings | undefined,
+      info: { ...info, rows: info.rows - Number(goesBack) },
+      movedTo: swapContents(dataDir) ?? foreign,
+    };
+  } finally {
+    lock.release();
+  }
 }
 
 function ownerFor(
@@ -228,21 +227,21 @@ function write(
   mark: DowngradeMark | undefined,
   goesBack: boolean,
 ): SnapshotInfo {
-  return closing(openStores(dataDir, owner), (stores) => {
-    const { database } = stores.sql;
-    const clocks = new SqliteClockStore(database);
-    // The clock is saved before the rows: a kill in between leaves a clock that is ahead of its data, but never data
-    // without its clock.
-    stores.sql.transact(true, () => {
-      writeKinds(new NodeMeta(database), { log: "sqlite", base: "sqlite" });
-      clocks.save(owner.node, head.clock);
-      markUnconfirmed(database, goesBack);
-    });
-    return writeRows(beginMarked(stores.snapshots, head, mark), rows);
+  using stores = disposable(openStores(dataDir, owner));
+  const { database } = stores.sql;
+  const clocks = new SqliteClockStore(database);
+  // The clock is saved before the rows: a kill in between leaves a clock that is ahead of its data, but never data
+  // without its clock.
+  stores.sql.transact(true, () => {
+    writeKinds(new NodeMeta(database), { log: "sqlite", base: "sqlite" });
+    clocks.save(owner.node, head.clock);
+    markUnconfirmed(database, goesBack);
   });
+  return writeRows(beginMarked(stores.snapshots, head, mark), rows);
 }
 
 /** Writes the clock as a file too, for a node that keeps it there: without it, the node would count from zero. */
 function writeClockFile(dataDir: string, node: NodeId, clock: VectorClock): void {
-  closing(new FileClockStore(join(dataDir, "clocks")), (clocks) => clocks.save(node, clock));
+  using clocks = disposable(new FileClockStore(join(dataDir, "clocks")));
+  clocks.save(node, clock);
 }

@@ -1,7 +1,7 @@
 /** The data directory of a node that is not running: finds its owner, and opens its stores as a start does. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { closing } from "../../../files/with-file.ts";
+import { disposable } from "../../../files/with-file.ts";
 import { lockDirectory } from "../../../storage/directory-lock.ts";
 import { FaultyDisk } from "../../../storage/disk/faulty-disk.ts";
 import { RealDisk } from "../../../storage/disk/real-disk.ts";
@@ -48,7 +48,8 @@ function ownerBySnapshots(dataDir: string): LogOwner | null {
   const dir = join(dataDir, "snapshots");
   const newest = new RealDisk().list(dir).findLast((name) => name.endsWith(".snapshot"));
   if (newest === undefined) return null;
-  return closing(openSnapshotFile(join(dir, newest)), (file) => ownerInSnapshot(file.head));
+  using file = disposable(openSnapshotFile(join(dir, newest)));
+  return ownerInSnapshot(file.head);
 }
 
 /** Throws Error for another kind of node, and for older formats: a log made here would hide their data. */

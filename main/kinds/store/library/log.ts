@@ -5,7 +5,7 @@ import { emptyClock } from "../../../../shared/clock/vector-clock.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import type { Committed, Mutation, SchemaVersions } from "../../../../shared/node/tables/types.ts";
 import { problemOfKey, problemOfRow } from "../../../../shared/kinds/store/tables/rows.ts";
-import { closing } from "../../../files/with-file.ts";
+import { disposable } from "../../../files/with-file.ts";
 import { check } from "../../../cli/storage/check.ts";
 import { openLog as openForReading } from "../../../cli/storage/open-log.ts";
 import type { Report } from "../../../cli/storage/report.ts";
@@ -119,12 +119,12 @@ function locked(folder: string): DirectoryLock {
  */
 export async function readLog(path: string): Promise<Committed[]> {
   const target = targetAt(path);
-  return closing(await openForReading(target), ({ scan, owner: writer }) => {
-    refuseDamaged(scan, scan.first - 1);
-    const logged = [...scan.sound()];
-    const isOfProgram = writer?.node === owner.node && writer.cluster === owner.cluster;
-    return isOfProgram ? logged : wholeLog(logged, target.dataDir, writer);
-  });
+  using opened = disposable(await openForReading(target));
+  const { scan, owner: writer } = opened;
+  refuseDamaged(scan, scan.first - 1);
+  const logged = [...scan.sound()];
+  const isOfProgram = writer?.node === owner.node && writer.cluster === owner.cluster;
+  return isOfProgram ? logged : wholeLog(logged, target.dataDir, writer);
 }
 
 /** Compares every checksum in a folder or file of a log or a node, as `lightcone validate --json` does. */

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { closing } from "../../../../main/files/with-file.ts";
+import { disposable } from "../../../../main/files/with-file.ts";
 import { RealDisk } from "../../../../main/storage/disk/real-disk.ts";
 import { SqliteLogSource } from "../../../../main/storage/log/sqlite-log-source.ts";
 import type { LogSource } from "../../../../main/storage/log/transaction-log.ts";
@@ -43,16 +43,14 @@ function folder(what: string): string {
 function withStores(kind: Kind, dir: string, use: (log: LogSource, snapshots: SnapshotStore) => void): void {
   if (kind === "file")
     return use(logSource(dir), new FileSnapshotStore({ disk: new RealDisk(), dataDir: dir, owner, now }));
-  closing(new Database(join(dir, "node.db")), (database) =>
-    use(new SqliteLogSource({ database, owner, now }), new SqliteSnapshotStore({ database, owner })),
-  );
+  using database = disposable(new Database(join(dir, "node.db")));
+  use(new SqliteLogSource({ database, owner, now }), new SqliteSnapshotStore({ database, owner }));
 }
 
 function append(source: LogSource, after: number, ...pairs: string[]): void {
-  closing(source.open(after).log, (log) => {
-    log.setVersions({ kv: 1 });
-    for (const pair of pairs) log.append([{ clock: {}, at: 1, mutations: [mutationOf(pair)] }], "synced");
-  });
+  using log = disposable(source.open(after).log);
+  log.setVersions({ kv: 1 });
+  for (const pair of pairs) log.append([{ clock: {}, at: 1, mutations: [mutationOf(pair)] }], "synced");
 }
 
 function snapshot(store: SnapshotStore, position: number, ...pairs: string[]): string {
@@ -67,8 +65,10 @@ const setLogAside = (kind: Kind, dir: string, ...pairs: string[]): void =>
     log.setAside(0).log.close();
   });
 
-const sql = (statement: string): void =>
-  void closing(new Database(join(dataDir, "node.db")), (database) => database.exec(statement));
+const sql = (statement: string): void => {
+  using database = disposable(new Database(join(dataDir, "node.db")));
+  database.exec(statement);
+};
 
 const inspect = (...args: string[]): Ended => inProcess(["inspect", ...args]);
 

@@ -1,6 +1,6 @@
 /** A real node whose data is large for its heap. */
 import { expect, it, onTestFinished } from "vitest";
-import { closing } from "../../../../main/files/with-file.ts";
+import { disposable } from "../../../../main/files/with-file.ts";
 import { openNodeDatabaseForReading } from "../../../../main/storage/node-database.ts";
 import { TestCluster } from "../cluster.ts";
 import { withHeap } from "./filling.ts";
@@ -24,10 +24,10 @@ it("names the heap that its data needs, starts if it can, and needs little once 
   const node = await cluster.restart(first, withHeap(128));
   expect((await node.put("more", "x")).status).toBe(200);
   await Promise.all(keys.map((key) => node.request("DELETE", `/api/v1/data/${key}`)));
-  const loggedBytes = () =>
-    closing(openNodeDatabaseForReading(node.dataDir)!, (database) =>
-      database.prepare("SELECT sum(payload) FROM dbstat WHERE name = 'transaction_log'").pluck().get(),
-    );
+  const loggedBytes = () => {
+    using database = disposable(openNodeDatabaseForReading(node.dataDir)!);
+    return database.prepare("SELECT sum(payload) FROM dbstat WHERE name = 'transaction_log'").pluck().get();
+  };
   // The deletes stay for subscribers, and so does the last large value before them.
   await expect.poll(loggedBytes, { timeout: 60_000 }).toBeLessThan(1_100_000);
   await node.signal("SIGKILL");

@@ -4,7 +4,7 @@
  *
  * It follows the keys with siblings, whose rows have the values as clients wrote them.
  */
-import { closing } from "../../../../main/files/with-file.ts";
+import { disposable } from "../../../../main/files/with-file.ts";
 import { RealDisk } from "../../../../main/storage/disk/real-disk.ts";
 import { FileLogSource } from "../../../../main/storage/log/file-log-source.ts";
 import { openNodeDatabaseForReading } from "../../../../main/storage/node-database.ts";
@@ -18,16 +18,15 @@ import type { Entry } from "./judge.ts";
 
 /** The rows of the newest snapshot, and the sound changes after it. */
 function changesOn({ id, dataDir }: TestNode): Mutation[] {
-  const database = openNodeDatabaseForReading(dataDir);
-  if (database === null) return [];
+  const opened = openNodeDatabaseForReading(dataDir);
+  if (opened === null) return [];
   const owner = { node: asNodeId(id), cluster: "lightcone" };
-  return closing(database, () => {
-    const snapshots = new SqliteSnapshotStore({ database, owner, readOnly: true });
-    const position = snapshots.list()[0]?.position;
-    const logged = new FileLogSource({ disk: new RealDisk(), dataDir, owner }).scan(position ?? 0).sound();
-    const rows = position === undefined ? [] : snapshots.open(position).rows();
-    return [...rows, ...[...logged].flatMap(({ mutations }) => mutations)];
-  });
+  using database = disposable(opened);
+  const snapshots = new SqliteSnapshotStore({ database, owner, readOnly: true });
+  const position = snapshots.list()[0]?.position;
+  const logged = new FileLogSource({ disk: new RealDisk(), dataDir, owner }).scan(position ?? 0).sound();
+  const rows = position === undefined ? [] : snapshots.open(position).rows();
+  return [...rows, ...[...logged].flatMap(({ mutations }) => mutations)];
 }
 
 function setAsideOn({ dataDir }: TestNode): { key: string; row: string }[] {
