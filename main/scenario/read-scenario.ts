@@ -12,7 +12,7 @@ import {
 } from "../../shared/scenario/recognise.ts";
 import { problemOfFolders } from "../files/folder-names.ts";
 import { decodeText, tryDecodeText } from "../../shared/text/decode.ts";
-import { readText, TextError } from "../files/text.ts";
+import { readText } from "../files/text.ts";
 import { followMove } from "./former-paths.ts";
 import type { ScenarioText } from "./kind-files.ts";
 import { locateCode } from "./locate-code.ts";
