@@ -7,6 +7,8 @@
  * the log, and not SQLite by itself, because only this class checks first whether the file is still ours
  * (./file-watch.ts).
  *
+ * Events of earlier releases are upgraded as they are read (shared/trace/upgrade.ts). Their rows stay as they are.
+ *
  * Guarantee: `id` runs 1, 2, 3 … without gaps, in the order of recording.
  */
 import { closeSync, existsSync, openSync, rmSync, truncateSync } from "node:fs";
@@ -31,6 +33,7 @@ import {
 } from "../../shared/contract/stored-slides.ts";
 import { type RecordedEvent, type TraceEvent, traceVersion, labLane } from "../../shared/events/event.ts";
 import type { SessionIndex } from "../../shared/trace/state/session-index.ts";
+import { type Upgrade, upgradeOf } from "../../shared/trace/upgrade.ts";
 import { rename } from "../files/rename.ts";
 import { loadSqlite } from "../storage/sqlite-binary.ts";
 import { endNotes, endOf, openEnd, type SessionEnd } from "./end.ts";
@@ -125,6 +128,7 @@ export class SessionFile {
   #last: number;
   /** The slides as they were last read. */
   #parsed: { readonly text: string; readonly stored: StoredDeck } | null = null;
+  #upgrade: Upgrade = this.#newUpgrade();
   #walEvents = 0;
   #checkpointedAt = Number.NEGATIVE_INFINITY;
 
@@ -361,6 +365,7 @@ export class SessionFile {
       throw error;
     }
     this.#last += events.length;
+    this.#upgrade = this.#newUpgrade();
     this.index?.take(recorded);
     this.#walEvents += events.length;
     if (this.#walEvents >= walEventsMax && performance.now() >= this.#checkpointedAt + checkpointGapMs)
@@ -373,7 +378,7 @@ export class SessionFile {
     try {
       if (this.isUnchecked && after < this.#last)
         validateRows(this.path, this.#db, after, Math.min(this.#last, after + limit));
-      return this.#page.all(after, limit).map(eventOf);
+      return this.#page.all(after, limit).map(eventOf).map(this.#upgrade);
     } catch (error) {
       if (error instanceof LabError) throw error;
       throw badSession(this.path, `the events after number ${after} are damaged`);
@@ -406,11 +411,19 @@ export class SessionFile {
         `SELECT * FROM events WHERE id BETWEEN ? AND ? ${conditions} ORDER BY id ${order}`,
       )
       .iterate(first, last, ...sought.map((word) => `%${word.replace(/[%_~]/g, "~$&")}%`));
-    for (const row of rows) yield eventOf(row);
+    for (const row of rows) yield this.#upgrade(eventOf(row));
   }
 
   /** The lab's events that have one of these names and an id above `after`. The index spares it the nodes' events. */
   ofLab(names: readonly string[], after: number): RecordedEvent[] {
+    return this.#storedOfLab(names, after).map(this.#upgrade);
+  }
+
+  #newUpgrade(): Upgrade {
+    return upgradeOf((names) => this.#storedOfLab(names, 0));
+  }
+
+  #storedOfLab(names: readonly string[], after: number): RecordedEvent[] {
     try {
       return this.#db
         .prepare<unknown[], Row>(
@@ -426,7 +439,7 @@ export class SessionFile {
   /** The events with these ids, in that order. One statement reads them all, because each one locks the file anew. */
   events(ids: readonly number[]): RecordedEvent[] {
     try {
-      return this.#events.all(JSON.stringify(ids)).map(eventOf);
+      return this.#events.all(JSON.stringify(ids)).map(eventOf).map(this.#upgrade);
     } catch {
       throw badSession(this.path, "some of its events are damaged");
     }

@@ -6,6 +6,7 @@ import type { WholeSession } from "../../shared/formats/import/session.ts";
 import { isSketch, readSketch } from "../../shared/formats/import/sketch.ts";
 import { TextError, tryDecodeText } from "../../shared/text/decode.ts";
 import { unpack } from "./packing.ts";
+import { upgraded } from "../../shared/trace/upgrade.ts";
 
 /** The texts of a page's blocks, up to the first one that is damaged or too large. */
 async function blocksOf(file: InputFile): Promise<ReadonlyMap<string, string>> {
@@ -33,5 +34,6 @@ export async function readFile(name: string, bytes: Uint8Array, version: string)
       `${name} is not an exported page, a scenario or a sketch. To open session files and logs, install Lightcone on your computer.`,
     );
   const blocks = await blocksOf(file);
-  return readPage(file, (packed) => blocks.get(packed) ?? "");
+  const session = readPage(file, (packed) => blocks.get(packed) ?? "");
+  return { ...session, events: upgraded(session.events) };
 }

@@ -7,6 +7,7 @@ import type { RunRecord, RunVerdict } from "../scenario/run.types.ts";
 import { showsFailure } from "../scenario/verdict-events.ts";
 import { parseJson } from "../text/json.ts";
 import { eventTypes, operations, type RecordedEvent } from "../events/event.ts";
+import { upgraded } from "../trace/upgrade.ts";
 
 const eventSchema = z.looseObject({
   id: z.int(),
@@ -100,5 +101,9 @@ export function describeRecorded({ recorded, file }: Source): string | null {
 
 /** Reads a source that was stored as JSON. A damaged one, or one of a later format, counts as none. */
 export function parseSource(stored: unknown): Source | null {
-  return typeof stored === "string" ? (sourceSchema.safeParse(parseJson(stored)).data ?? null) : null;
+  const source = typeof stored === "string" ? sourceSchema.safeParse(parseJson(stored)).data : undefined;
+  if (source === undefined) return null;
+  for (const run of [...(source.changes ?? []), ...(source.recorded?.changes ?? [])])
+    run.events = upgraded(run.events);
+  return source;
 }

@@ -1,5 +1,4 @@
 /** The field `finding` of a broken property of an algorithm: the facts that its text states. */
-import { oldFinding } from "../old-sentences.ts";
 import { boolean, optional, text } from "./schema.ts";
 import { whole } from "./variants.ts";
 
@@ -17,10 +16,3 @@ export type PropertyFinding = {
 export const finding = optional(
   whole({ isFalse: boolean, isFalseAtEnd: boolean, blamesNoStep: boolean, reason: text }),
 );
-
-/** The finding in the detail of an event "property-broken", of any release. */
-export const findingIn = (detail: {
-  readonly name?: string | undefined;
-  readonly text?: string | undefined;
-  readonly finding?: PropertyFinding | undefined;
-}): PropertyFinding => detail.finding ?? oldFinding(detail.name ?? "", detail.text ?? "");

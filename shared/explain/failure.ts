@@ -6,7 +6,6 @@
  */
 import { explainerOf } from "../kinds/questions.ts";
 import { labLane, type RecordedEvent } from "../events/event.ts";
-import { isOldReportOf } from "../old-sentences.ts";
 import type { EventLog } from "../trace/event-log.ts";
 import { isProof, proofOf, reportsFailure } from "../trace/proof.ts";
 import { sentenceOf } from "../trace/words/sentences.ts";
@@ -19,7 +18,6 @@ import { listSteps } from "./steps/list.ts";
 import type { Step, StepList } from "./steps/types.ts";
 import { storedExplanation } from "./stored.ts";
 import { explainWithList } from "./with-list.ts";
-import { findingIn } from "../events/finding.ts";
 
 /** The failures of a session, each with the lab's event that reports it. The first is the one to show. */
 export function failuresIn(eventLog: EventLog): { event: RecordedEvent; explanation: Explanation }[] {
@@ -45,7 +43,8 @@ export const findReport = (eventLog: EventLog, wanted: Reported): RecordedEvent 
 function isReportOf(event: RecordedEvent, wanted: Reported): boolean {
   const { checker, result = detailOf(event, "property-broken").result } = detailOf(event, "workload-failed");
   const { found, proof } = failureReportedBy(event);
-  if (result === undefined) return isOldReportOf(wanted.found, found);
+  // A live report has no index of a result, and neither has one up to 0.9.0. A judge may add to the text of a proof.
+  if (result === undefined) return wanted.found.startsWith(found);
   if ("result" in wanted) return result === wanted.result;
   return checker === wanted.checker && proof.length > 0 && proof.join() === wanted.proof.join();
 }
@@ -57,7 +56,7 @@ function failureReportedBy(event: RecordedEvent): Failure {
   return {
     found: detail.text ?? "The run has failed.",
     proof: detail.proof ?? [],
-    finding: findingIn(detail),
+    finding: detail.finding,
   };
 }
 

@@ -38,6 +38,8 @@ const ways: readonly Way[] = [
     instead: "a typed field, which is set where the words are chosen",
     except: {
       "shared/old-sentences.ts": "the place for nodes and recordings of earlier releases",
+      "shared/trace/upgrade.ts": "the place for recordings of earlier releases",
+      "shared/explain/failure.ts": "a report without the index of its result has only its text",
       "shared/checks/own/invariants.ts": "messages of a user's check",
       "shared/guard/guard.ts": "errors of the JavaScript engine",
       "shared/text/settings/document.ts": "errors of the YAML parser",

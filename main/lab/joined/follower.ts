@@ -16,6 +16,7 @@ import type { FinderListener, NodeBackend, NodeContact } from "../backend.ts";
 import type { Supervisor } from "../processes/supervisor.ts";
 import type { Recorder } from "../../sessions/recorder.ts";
 import type { LabCluster } from "../../../shared/lab/cluster.ts";
+import { upgradeLive } from "../../../shared/trace/upgrade.ts";
 
 /** The parts of a cluster that follow its nodes. */
 interface Cluster extends Pick<LabCluster, "network" | "tempo" | "notify"> {
@@ -90,7 +91,7 @@ export class Follower implements FinderListener {
   }
 
   onEvent(event: TraceEvent): void {
-    this.#cluster.recorder.accept([event]);
+    this.#cluster.recorder.accept([upgradeLive(event)]);
   }
 
   onGap(gap: LabEventDetails["gap"]): void {

@@ -16,6 +16,7 @@ import { parseText } from "../../text/settings/document.ts";
 import { isRecord, itemsOf } from "../../events/detail.ts";
 import type { Json } from "../../events/event.ts";
 import { type Columns, fromColumns } from "../html-page/columns.ts";
+import { upgraded } from "../../trace/upgrade.ts";
 
 export const recordingFormat = 1;
 /** Unpacked. */
@@ -98,7 +99,7 @@ export function readLessonRecording(text: string, file: string): LessonRecording
     const records = runs.map(({ events, calls, ...run }) => ({
       ...run,
       calls: calls as unknown as CallRecord[],
-      events: recordedEventsSchema.parse(fromColumns(events as Columns, 1)),
+      events: upgraded(recordedEventsSchema.parse(fromColumns(events as Columns, 1))),
       snapshots: new Map(),
     }));
     return { ...about, runs: records as unknown as RunRecord[] };

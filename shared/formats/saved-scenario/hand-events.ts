@@ -2,7 +2,7 @@
  * Collects the events that a scenario is made of: those of the lab, and what nodes did for the chosen requests.
  * Most events of a long session are neither, so they never have to be in memory together.
  */
-import { hasMarkedLoad, looksLikeOldLoad } from "../../trace/clients/old-load.ts";
+import { recordsOptions } from "../../trace/clients/recorded-options.ts";
 import { detailOf } from "../../events/typed.ts";
 import { isCheckClient } from "../../events/checked.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
@@ -22,7 +22,6 @@ export class HandEvents {
   #cluster: RecordedEvent | null = null;
   /** The requests with which the lab has checked the session. */
   readonly #finalReads = new Set<string | undefined>();
-  #hadLoad = false;
   #isByHand = false;
   #requests = 0;
   #announced = 0;
@@ -49,9 +48,9 @@ export class HandEvents {
     return this.#cluster;
   }
 
-  /** Whether requests say how they were asked, and whether they belong to the load. */
+  /** Whether requests say how they were asked. */
   get hasOptions(): boolean {
-    return hasMarkedLoad(this.#cluster);
+    return recordsOptions(this.#cluster);
   }
 
   /** The number of requests that were left out as the load. */
@@ -76,7 +75,6 @@ export class HandEvents {
       if (name === "cluster") this.#cluster ??= event;
       this.#announced += detailOf(event, "demonstration").keys?.length ?? 0;
       this.#isByHand = detailOf(event, "hand-mode").on ?? this.#isByHand;
-      this.#hadLoad ||= detailOf(event, "load").running === true;
       if (name === "client-request") return this.keepsLoad && this.#isWithinLimit(event);
       const { request: served } = detailOf(event, "hand-choice");
       if (served !== undefined && this.#loadRequests.has(served)) return false;
@@ -90,7 +88,7 @@ export class HandEvents {
     if (this.#finalReads.has(request)) return false;
     if (type !== "local")
       return type === "send" && (name === "TELL" || (name === "REPAIR" && this.#isByHand));
-    const isLoad = name === "request" && request !== undefined && this.#isLoad(event);
+    const isLoad = name === "request" && request !== undefined && detailOf(event, "request").load === true;
     if (isLoad && op !== "get" && key !== undefined) this.loadKeys.add(key);
     if (this.keepsLoad) return !this.#isOfAttempt(event) && this.#isWithinLimit(event);
     if (isLoad) this.#loadRequests.add(request);
@@ -108,11 +106,5 @@ export class HandEvents {
   #isWithinLimit({ name }: RecordedEvent): boolean {
     if (name === "request" || name === "client-request") this.#requests += 1;
     return this.#requests <= this.requestsMax + 1;
-  }
-
-  #isLoad(event: RecordedEvent): boolean {
-    const detail = detailOf(event, "request");
-    if (this.hasOptions || detail.load === true) return detail.load === true;
-    return this.#hadLoad && looksLikeOldLoad(event);
   }
 }

@@ -8,7 +8,6 @@ import { capacityIn } from "../../overload/capacity.ts";
 import type { Action } from "../../scenario/schema.ts";
 import { type DetailOf, type EventName, fieldOf, typed } from "../../events/typed.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { hasEndedProcess } from "../../trace/faults/same-command.ts";
 import type { TimedStep, Warn } from "./types.ts";
 import { exitOf, type ProcessExit } from "../../trace/faults/processes.ts";
 import { zoneToldBy } from "../../trace/zones.ts";
@@ -158,7 +157,7 @@ class NodeReader {
 
   /** Takes back the steps that belong to the command of a restart or a removal, and returns when that command began. */
   #takeEnding({ ending, exitedAt }: Machine, act: RecordedEvent): TimeMs {
-    if (exitedAt === null || !hasEndedProcess(act, exitedAt)) return act.at;
+    if (exitedAt === null || fieldOf(act, "endedProcess") !== true) return act.at;
     for (const step of ending) this.steps.delete(step);
     return ending[0]?.at ?? act.at;
   }

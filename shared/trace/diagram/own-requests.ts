@@ -8,13 +8,10 @@ import { texts } from "../../events/detail.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { fieldOf, typed } from "../../events/typed.ts";
 import type { TimeMs } from "../../ids.ts";
-import { oldWordsOf } from "../../old-sentences.ts";
-import { hasMarkedLoad, looksLikeOldLoad } from "../clients/old-load.ts";
 import { isRequest } from "../clients/requests.ts";
 
 /** What the lab has said about the requests to come. */
 export interface Announced {
-  readonly isLoadMarked: boolean;
   /** In a run: "node key" for the requests of the latest steps. Null in a lab. */
   readonly ofSteps: readonly string[] | null;
   /** The keys that a demonstration has yet to write, each as often as it will. */
@@ -23,7 +20,6 @@ export interface Announced {
 }
 
 export const nothingAnnounced: Announced = {
-  isLoadMarked: true,
   ofSteps: null,
   ofDemonstration: [],
   demonstrationAt: 0,
@@ -34,18 +30,13 @@ const ofStepsMax = 64;
 /** A demonstration that has written nothing for so long has failed. */
 const demonstrationMs = 20_000;
 
-/** Steps of earlier releases name their requests only in words, where the node follows the key. */
-const oldRequestsOf = (words: readonly string[]): string[] =>
-  words.flatMap((word, index) => (words[index + 1] === "at" ? `${words[index + 2]} ${word}` : []));
-
 export function afterAct(announced: Announced, act: RecordedEvent): Announced {
   const { name, detail } = typed(act);
-  if (name === "cluster") return { ...announced, isLoadMarked: hasMarkedLoad(act) };
   if (name === "node-added" && detail.scenario !== undefined) return { ...announced, ofSteps: [] };
   if (name === "demonstration")
     return { ...announced, ofDemonstration: detail.keys ?? [], demonstrationAt: act.at };
   if (name !== "step") return announced;
-  const named = detail.namedRequests ?? oldRequestsOf(oldWordsOf(detail.words ?? ""));
+  const named = detail.namedRequests ?? [];
   return { ...announced, ofSteps: [...(announced.ofSteps ?? []), ...named].slice(-ofStepsMax) };
 }
 
@@ -58,11 +49,11 @@ export const keysAsked = (request: RecordedEvent): readonly string[] =>
 
 /** Takes a request that `mayBeOwn`. Returns whether it is the user's, and what is still announced after it. */
 export function judgeRequest(announced: Announced, request: RecordedEvent): [boolean, Announced] {
-  const { ofSteps, ofDemonstration, demonstrationAt, isLoadMarked } = announced;
+  const { ofSteps, ofDemonstration, demonstrationAt } = announced;
   const { node, key, op, at } = request;
   if (ofSteps !== null) return [ofSteps.includes(`${node} ${key ?? fieldOf(request, "type")}`), announced];
   const isRecent = op === "put" && at - demonstrationAt < demonstrationMs;
   const place = isRecent ? ofDemonstration.indexOf(key ?? "") : -1;
-  if (place === -1) return [isLoadMarked || !looksLikeOldLoad(request), announced];
+  if (place === -1) return [true, announced];
   return [false, { ...announced, ofDemonstration: ofDemonstration.toSpliced(place, 1), demonstrationAt: at }];
 }

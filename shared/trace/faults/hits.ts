@@ -1,5 +1,4 @@
 /** Fault hits: the messages, bytes, answers and connections that a fault met. */
-import { isOldUnnamedRequest } from "../../old-sentences.ts";
 import type { TimeMs } from "../../ids.ts";
 import { type Band, stopsLink } from "./bands.ts";
 import { isRecord, texts } from "../../events/detail.ts";
@@ -27,7 +26,7 @@ export const isLostAnswer = (event: TraceEvent): boolean => isLocal(event, "answ
 /** The name of the request whose answer was lost. Null if the lab cannot read its protocol. */
 export function lostRequestOf(event: RecordedEvent): string | null {
   const { request, isUnnamed } = detailOf(event, "answer-lost");
-  return request === undefined || isUnnamed || isOldUnnamedRequest(request) ? null : request;
+  return request === undefined || isUnnamed ? null : request;
 }
 
 /** Who has missed an answer that the lab threw away, and when. `ofClient`: it was a client at the node `caller`. */

@@ -3,7 +3,7 @@
  * lab's reports of processes only through this module, so that they agree on each node's state.
  */
 import type { NodeId } from "../../ids.ts";
-import { labLane, type RecordedEvent } from "../../events/event.ts";
+import { labLane, type RecordedEvent, type TraceEvent } from "../../events/event.ts";
 import { detailOf, fieldOf, isLab, type DetailOf } from "../../events/typed.ts";
 
 export interface ProcessTurn {
@@ -11,8 +11,10 @@ export interface ProcessTurn {
   readonly status: ModelNodeStatus;
 }
 
+export const exitEvent = "exited";
+
 /** The lab's events that report a process instead of acting on it. */
-export const processReports: readonly string[] = ["node-started", "exited"];
+export const processReports: readonly string[] = ["node-started", exitEvent];
 
 /** The lab reports that a process is ready to serve. */
 export const isProcessStart = (event: RecordedEvent): boolean => isLab(event, "node-started");
@@ -32,7 +34,7 @@ export interface ProcessExit {
   readonly startFailure?: string;
 }
 
-export const isExit = (event: RecordedEvent): boolean => isLab(event, "exited");
+export const isExit = (event: TraceEvent): boolean => isLab(event, exitEvent);
 
 export function exitOf(event: RecordedEvent | undefined): ProcessExit | undefined {
   if (event === undefined || !isExit(event)) return undefined;

@@ -12,7 +12,6 @@ import { listed as listedInWords } from "../../text/listed.ts";
 import { duration } from "../../text/time.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { isRequest } from "../clients/requests.ts";
-import { hasEndedProcess } from "../faults/same-command.ts";
 import { justBefore } from "../search/subject.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import { type Act, actOf, inScenario, isRecovery, linksTitle, powerCutAct } from "./acts.ts";
@@ -326,7 +325,7 @@ export class Faults {
 
   #followsExit(act: RecordedEvent, node: string): boolean {
     const exit = this.#exit.value;
-    return exit !== null && fieldOf(exit, "node") === node && hasEndedProcess(act, exit.at);
+    return exit !== null && fieldOf(exit, "node") === node && fieldOf(act, "endedProcess") === true;
   }
 
   /** If the act has killed its node first, the two rows are one step. Returns the id of its row. */

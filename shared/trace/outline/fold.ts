@@ -102,7 +102,7 @@ export class OutlineFold {
     const kind = outlinerFor(cluster === undefined ? defaultCluster : clusterOf(cluster));
     const rows = new Rows(journal);
     const hand = new HandMode(journal);
-    const loads = new Loads(journal, rows, kind, cluster, hand);
+    const loads = new Loads(journal, rows, kind, hand);
     const stream = new FaultStream(journal);
     const requests = new Requests(journal, rows, loads, kind, hand, this.facts, stream);
     const throughput = (this.#throughput = new Throughput(journal, stream, this.facts, first.at));

@@ -5,11 +5,9 @@
  * they come faster than anybody clicks. A request that a step of the scenario names is never folded.
  */
 import type { TimeMs } from "../../ids.ts";
-import { oldWordsOf } from "../../old-sentences.ts";
 import { withCommas, counted } from "../../text/phrases.ts";
 import { text } from "../../events/detail.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { hasMarkedLoad, looksLikeOldLoad } from "../clients/old-load.ts";
 import { fieldOf, typed } from "../../events/typed.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 import { type Draft, reaching, rowOf, type Rows } from "./rows.ts";
@@ -56,7 +54,6 @@ export class Loads {
   readonly #rows: Rows;
   readonly #hand: HandMode;
   readonly #kind: RequestReader;
-  readonly #cluster: RecordedEvent | undefined;
   readonly #loads: Table<string, Load>;
   readonly #latest: Table<Source, string>;
   readonly #isRunning: Cell<boolean>;
@@ -67,23 +64,14 @@ export class Loads {
   readonly #isScenario: Cell<boolean>;
   /** The requests that the current step names, and that have not arrived yet. */
   readonly #ofStep: Cell<readonly string[]>;
-  /** Stands for `#ofStep` in a recording whose steps do not list their requests. */
-  readonly #stepWords: Cell<readonly string[]>;
   /** The calls by hand that have not arrived yet, each as its node and its type. */
   readonly #called: Cell<readonly string[]>;
   readonly #burst: Cell<readonly RecordedEvent[]>;
 
-  constructor(
-    journal: Journal,
-    rows: Rows,
-    kind: RequestReader,
-    cluster: RecordedEvent | undefined,
-    hand: HandMode,
-  ) {
+  constructor(journal: Journal, rows: Rows, kind: RequestReader, hand: HandMode) {
     this.#hand = hand;
     this.#rows = rows;
     this.#kind = kind;
-    this.#cluster = cluster;
     this.#loads = journal.table();
     this.#latest = journal.table();
     this.#isRunning = journal.cell(false);
@@ -91,7 +79,6 @@ export class Loads {
     this.#announced = journal.cell<readonly string[]>([]);
     this.#isScenario = journal.cell(false);
     this.#ofStep = journal.cell<readonly string[]>([]);
-    this.#stepWords = journal.cell<readonly string[]>([]);
     this.#called = journal.cell<readonly string[]>([]);
     this.#burst = journal.cell<readonly RecordedEvent[]>([]);
   }
@@ -101,7 +88,6 @@ export class Loads {
     if (name === "step") {
       this.#isScenario.value = true;
       this.#ofStep.value = detail.namedRequests ?? [];
-      this.#stepWords.value = detail.namedRequests === undefined ? oldWordsOf(detail.words ?? "") : [];
     } else if (name === "call")
       this.#called.value = [
         ...this.#called.value.slice(-burst.requests),
@@ -139,9 +125,7 @@ export class Loads {
       return (task.isFirst ? undefined : this.#latest.get("task")) ?? this.#begin("task", asked, task.title);
     if (this.#isByHand(asked)) return undefined;
     if (this.#isPlanned.value && keyAsked(asked) !== undefined) return this.ofLoad(asked);
-    const isUnmarked = this.#isRunning.value && !hasMarkedLoad(this.#cluster);
-    if (this.#kind.isOfLoad(asked, this.#latest.all.has("marked")) || (isUnmarked && looksLikeOldLoad(asked)))
-      return this.ofLoad(asked);
+    if (this.#kind.isOfLoad(asked, this.#latest.all.has("marked"))) return this.ofLoad(asked);
     const demonstration = this.demonstrationOf(asked);
     if (demonstration !== undefined || (asked.op === "lab" && !isClientNote(asked))) return demonstration;
     // By hand, each request is a step, and keeps its own row.
@@ -173,9 +157,7 @@ export class Loads {
     const type = fieldOf(asked, "type");
     if (type !== undefined && consume(this.#called, `${nodeAsked(asked)} ${type}`)) return true;
     const subject = keyAsked(asked) ?? type ?? fieldOf(asked, "f");
-    if (subject !== undefined && consume(this.#ofStep, `${nodeAsked(asked)} ${subject}`)) return true;
-    if (!this.#stepWords.value.includes(nodeAsked(asked))) return false;
-    return consume(this.#stepWords, keyAsked(asked) ?? type ?? oldWordsOf(this.#kind.title(asked))[0]!);
+    return subject !== undefined && consume(this.#ofStep, `${nodeAsked(asked)} ${subject}`);
   }
 
   #begin(source: Source, event: RecordedEvent, title?: string): string {

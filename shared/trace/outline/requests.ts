@@ -4,7 +4,6 @@
  * A paused node records a request late or never, and it may answer when nobody waits any more. So the lab records such
  * requests too (../../lab/requests.ts). Most of its events have no request id, and are matched by node, key, value and time.
  */
-import { isOldRequestOfType } from "../../old-sentences.ts";
 import type { Key, TimeMs } from "../../ids.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { isReply, isRequest, requestOf, definiteErrors, isUnanswered } from "../clients/requests.ts";
@@ -83,17 +82,12 @@ function eventsOf({ asked, first, reply, givenUp }: Request): number[] {
 
 const clientAsking = (asked: RecordedEvent) => fieldOf(asked, "client");
 
-function isOfType(asked: RecordedEvent, type: string): boolean {
-  const { type: own, text = "" } = detailOf(asked, "raft-request");
-  return own === undefined ? isOldRequestOfType(text, type) : own === type;
-}
-
 /** Whether the lab's `note` may be about this request. A joined node of an earlier release records no client. */
 function areAlike(asked: RecordedEvent, note: RecordedEvent): boolean {
   if (nodeAsked(asked) !== nodeAsked(note) || fieldOf(asked, "attempt") !== undefined) return false;
   const { request, type } = detailOf(note, "request-ended");
   if (request !== undefined) return request === asked.request;
-  if (type !== undefined) return isOfType(asked, type);
+  if (type !== undefined) return detailOf(asked, "raft-request").type === type;
   return (
     [keyAsked, opAsked, valueAsked].every((read) => read(asked) === read(note)) &&
     new Set([asked, note].flatMap((each) => clientAsking(each) ?? [])).size < 2

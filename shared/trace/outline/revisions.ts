@@ -6,7 +6,7 @@ import { areSame } from "../../lists.ts";
 import { emptyOutline, type Outline, type OutlineRow } from "./types.ts";
 
 /** Raise it when a stored outline must be made again. */
-export const outlineVersion = 15;
+export const outlineVersion = 16;
 
 type SentRow = string | (Omit<OutlineRow, "rows"> & { readonly rows?: readonly SentRow[] });
 

@@ -17,6 +17,7 @@ import { judge } from "../../../shared/scenario/expectations/judge.ts";
 import type { RunRecord } from "../../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
 import { type Case, type Outcome, refutedIn } from "./case.ts";
+import { upgraded } from "../../../shared/trace/upgrade.ts";
 
 export const recordings = join(import.meta.dirname, "recordings");
 
@@ -49,7 +50,7 @@ function readRecording(wanted: Case): RunRecord {
   const { events, calls, ...record } = JSON.parse(text) as Omit<RunRecord, "events"> & { events: Columns };
   return {
     ...record,
-    events: fromColumns(events, 1),
+    events: upgraded(fromColumns(events, 1)),
     // JSON has null for the infinity of a call that is under way.
     calls: calls.map((call) => ({ ...call, returned: call.returned ?? Infinity })),
     snapshots: new Map(),

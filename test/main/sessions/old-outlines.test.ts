@@ -7,6 +7,7 @@ import { SessionFile } from "../../../main/sessions/file.ts";
 import { Sessions } from "../../../main/sessions/sessions.ts";
 import { refuseSharedTokens } from "../../../shared/checks/answers/attempts.ts";
 import { SessionHistory } from "../../../shared/checks/recorded/session-history.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { Inquiry } from "../../../shared/explain/explanation.ts";
 import { requestTimeOf } from "../../../shared/explain/waits/request-time.ts";
 import type { RequestTime } from "../../../shared/explain/waits/types.ts";
@@ -27,6 +28,7 @@ import { modelAt } from "../../../shared/trace/state/model.ts";
 import { measure } from "../../shared/improvised/labels/measure.ts";
 import { suggestedSlides } from "../../shared/pictures/slides/added/suggested.ts";
 import { temporaryDir } from "../lab/temporary.ts";
+import { oldEvents } from "./old-recordings.ts";
 
 it.each([
   [
@@ -43,6 +45,29 @@ it.each([
   expect(rows.map(({ title, outcome }) => (outcome ? `${title} → ${outcome}` : title))).toEqual(lines);
 });
 
+it("upgrades an event in whichever way it is read first, and leaves the file as it was", () => {
+  const name = "old/0.1.0-load.lightcone.br";
+  const stored = brotliDecompressSync(readFileSync(join(import.meta.dirname, name)));
+  const path = join(temporaryDir(), "old.lightcone");
+  writeFileSync(path, stored);
+  const events = oldEvents(name);
+  const request = events.findLast(({ detail }) => detail?.["load"] === true)!;
+  const restart = events.find(({ detail }) => detail?.["endedProcess"] === true)!;
+  const readings: [RecordedEvent, (file: SessionFile) => Iterable<RecordedEvent>][] = [
+    [request, (file) => file.page(request.id - 1, 1)],
+    [request, (file) => file.events([request.id])],
+    [request, (file) => file.containing([request.key!], request.id, request.id, false)],
+    [restart, (file) => file.ofLab(["restart"], 0).slice(0, 1)],
+  ];
+  for (const [event, read] of readings) {
+    const file = SessionFile.open(path, true);
+    const found = [...read(file)];
+    file.close();
+    expect(found).toEqual([event]);
+  }
+  expect(readFileSync(path).equals(stored)).toBe(true);
+});
+
 const timesIn = (inquiry: Inquiry): RequestTime[] =>
   inquiry.eventLog.all.filter(isRequest).map((request) => requestTimeOf(inquiry, request)!);
 
@@ -50,14 +75,7 @@ describe("the views that came after 0.10.1", () => {
   const inquiries = new Map<string, Inquiry>();
   function opened(name: string): Inquiry {
     if (!inquiries.has(name)) {
-      const [stored, path] = [
-        readFileSync(join(import.meta.dirname, name)),
-        join(temporaryDir(), "old.lightcone"),
-      ];
-      writeFileSync(path, name.endsWith(".br") ? brotliDecompressSync(stored) : stored);
-      const file = SessionFile.open(path, true);
-      const eventLog = EventLog.of(file.page(0, file.last));
-      file.close();
+      const eventLog = EventLog.of(oldEvents(name));
       inquiries.set(name, new Inquiry(eventLog, causalityOf(eventLog)));
     }
     return inquiries.get(name)!;

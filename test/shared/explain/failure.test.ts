@@ -8,10 +8,11 @@ import type { Step } from "../../../shared/explain/steps/types.ts";
 import { bounded, storedExplanation, withExplanation, withNewIds } from "../../../shared/explain/stored.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
+import { upgraded } from "../../../shared/trace/upgrade.ts";
 
 function oldFailure(name: string) {
   const text = gunzipSync(readFileSync(join(import.meta.dirname, "old", `${name}.json.gz`))).toString();
-  return failuresIn(EventLog.of(JSON.parse(text) as RecordedEvent[]))[0]!;
+  return failuresIn(EventLog.of(upgraded(JSON.parse(text) as RecordedEvent[])))[0]!;
 }
 
 it.each([
@@ -25,7 +26,7 @@ it.each([
   expect(list!.steps.map(({ verdict }) => verdict)).toContain("wrong");
 });
 
-it("finds a report by its result or its proof, and by its text only in an old recording", () => {
+it("finds a report by its result or its proof, and by its text only if it names no result", () => {
   const { event } = oldFailure("program");
   const reports = [0, 1].map((result) => ({
     ...event,

@@ -6,7 +6,7 @@ import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { detailOf, isLab, isLocal } from "../../../events/typed.ts";
 import { algorithmIn } from "./session.ts";
-import { findingIn, type PropertyFinding } from "../../../events/finding.ts";
+import type { PropertyFinding } from "../../../events/finding.ts";
 
 const isVerdict = (event: RecordedEvent): boolean => isLab(event, "property-broken", "property-held");
 
@@ -33,16 +33,18 @@ const verdictsIn = (eventLog: EventLog, name: string): RecordedEvent[] =>
     (event) => event.name === name,
   );
 
+/** For a damaged event. */
+const noFinding: PropertyFinding = { isFalse: false, isFalseAtEnd: false, blamesNoStep: false, reason: "" };
+
 /** The earliest first, and each property once. */
 export function violationsIn(eventLog: EventLog): Violation[] {
   const info = algorithmIn(eventLog);
   if (info === null) return [];
   const all = verdictsIn(eventLog, "property-broken").map((event): Violation => {
-    const detail = detailOf(event, "property-broken");
-    const { name = "a property", proof = [] } = detail;
+    const { name = "a property", proof = [], finding = noFinding } = detailOf(event, "property-broken");
     const isAtEnd = !info.always.includes(name);
     const at = (isAtEnd ? undefined : eventLog.event(proof[0] ?? 0)?.at) ?? event.at;
-    return { ...findingIn(detail), name, proof, isAtEnd, at, event };
+    return { ...finding, name, proof, isAtEnd, at, event };
   });
   return [...Map.groupBy(all, ({ name }) => name).values()]
     .map(([first]) => first!)

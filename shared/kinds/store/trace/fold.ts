@@ -133,7 +133,7 @@ function foldRing({ moves }: StoreState, { node, at, id }: RecordedEvent, detail
     ["offRing", "given up"],
   ] as const) {
     for (const about of (detail[field] ?? []) as readonly NodeId[])
-      moves.set(`${about} ${node}`, { ...over, about, phase });
+      moves.set(`${about} ${node}`, { ...over, about, phase, isOnRing: field === "onRing" });
   }
 }
 

@@ -30,7 +30,7 @@ export interface ModelMove {
   readonly kind: string;
   readonly phase: string;
   readonly epoch: number;
-  /** Whether `about` owns keys. Old recordings have only the phase. */
+  /** Whether `about` owns keys. An old recording does not say that of an abandoned move. */
   readonly isOnRing?: boolean;
   /** Keys that have arrived so far. */
   readonly keys: number;
@@ -55,9 +55,7 @@ function onRing({ replication, moves }: Placing, nodes: readonly NodeId[]): read
   return nodes.filter((node) => {
     const move = newest.get(node);
     if (move === undefined) return replication?.founders?.includes(node) ?? true;
-    if (move.isOnRing !== undefined) return move.isOnRing;
-    const hasSwitched = move.phase === "switching" || move.phase === "done";
-    return move.kind === "join" ? hasSwitched : move.kind !== "leave" || !hasSwitched;
+    return move.isOnRing ?? move.kind !== "join";
   });
 }
 

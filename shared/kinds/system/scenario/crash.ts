@@ -7,7 +7,6 @@ import { quoted } from "../../../text/log.ts";
 import { duration } from "../../../text/time.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { detailOf } from "../../../events/typed.ts";
-import { oldCrashHeadline } from "../../../old-sentences.ts";
 import { type FaultCase, faultsIn, startOf } from "../../../trace/faults/cases.ts";
 import { fatalIn } from "../../../trace/misbehaviour.ts";
 import { type ProofStep, resultFieldsOf } from "../../../trace/proof.ts";
@@ -21,7 +20,7 @@ export function crashIn(record: RunRecord): ExpectationResult | null {
   if (crash === undefined || !isCrash(crash)) return null;
   const text = fatalIn(crash)!;
   // Hunts group failures by the headline, and one bug may throw several errors.
-  const { headline = oldCrashHeadline(text) } = detailOf(crash, "misbehaved");
+  const { headline = text } = detailOf(crash, "misbehaved");
   const faults = faultsBefore(record, crash);
   const proof = prove(record.events, headline, (eventLog) => {
     const { error, stack } = lastWordsOf(eventLog, crash);

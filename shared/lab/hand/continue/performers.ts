@@ -6,7 +6,6 @@ import { isFault } from "../../../faults/table.ts";
 import { repeatingOf } from "../../../kinds/labs.ts";
 import type { Action } from "../../../scenario/schema.ts";
 import { isHandAction } from "../../../scenario/schema/by-hand.ts";
-import { sameCommandMs } from "../../../trace/faults/same-command.ts";
 import type { LabCluster } from "../../cluster.ts";
 import type { Network, NetworkAction } from "../../network/network.ts";
 import { nodeHandlers } from "../../node-commands.ts";
@@ -18,9 +17,9 @@ type Performer = (cluster: LabCluster) => Promise<unknown>;
 
 /**
  * The outline and a saved scenario take two changes of the network for one command if they follow each other faster than
- * this. In an old recording, they do the same with a kill and a restart.
+ * this.
  */
-export const apartMs = sameCommandMs + 10;
+export const apartMs = 160;
 
 export const isOfNetwork = (action: Action): action is NetworkAction =>
   action.name === "isolate-zone" ||

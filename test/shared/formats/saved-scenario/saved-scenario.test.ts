@@ -4,6 +4,7 @@ import { HandEvents } from "../../../../shared/formats/saved-scenario/hand-event
 import { savedScenario } from "../../../../shared/formats/saved-scenario/saved-scenario.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import type { Detail, RecordedEvent } from "../../../../shared/events/event.ts";
+import { upgraded } from "../../../../shared/trace/upgrade.ts";
 
 type Line = readonly [at: number, node: string, name: string, detail?: Detail, about?: object];
 
@@ -21,7 +22,7 @@ function save(lines: readonly Line[], cluster: Detail | null = { ...old, clockSt
     const place = { id: index + 1, node, life: 1, seq: index + 1, at, clock: null };
     return { ...place, type: "local", op: "lab", name, detail, ...about } as RecordedEvent;
   });
-  const { text, notes } = savedScenario(new HandEvents().add(events), { name: "mine" });
+  const { text, notes } = savedScenario(new HandEvents().add(upgraded(events)), { name: "mine" });
   const steps = /^steps:\n((?: .*\n)*)/m.exec(text)![1]!.replaceAll(/^ {2}/gm, "").trimEnd().split("\n");
   return { text, notes, steps, scenario: parseScenario(text, "mine.yaml") };
 }

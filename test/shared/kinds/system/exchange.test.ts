@@ -31,7 +31,6 @@ const nameOf = (detail: Detail) => lostRequestOf(new TraceBuilder().local("A", "
 it("names the request of a lost answer unless it is marked as unnamed, whatever the placeholder says", () => {
   expect(nameOf({ request: "SET" })).toBe("SET");
   expect(nameOf({ request: "unreadable", isUnnamed: true })).toBeNull();
-  expect(nameOf({ request: "a request" }), "as 0.9.0 recorded it").toBeNull();
 });
 
 it.each([

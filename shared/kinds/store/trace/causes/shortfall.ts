@@ -3,7 +3,7 @@ import { nodeList } from "../../../../explain/causes/cause.ts";
 import { type Inquiry, is } from "../../../../explain/explanation.ts";
 import { faultOn, obstacleOn, outageOf } from "../../../../explain/causes/undelivered.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
-import { hasMarkedLoad } from "../../../../trace/clients/old-load.ts";
+import { recordsOptions } from "../../../../trace/clients/recorded-options.ts";
 import { firstOfLab, isJoined } from "../../../../trace/cluster.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
@@ -71,7 +71,8 @@ const openLegs = (eventLog: EventLog, flow: RequestFlow, decided: RecordedEvent)
 function isStrict(eventLog: EventLog, { began }: RequestFlow): boolean | null {
   const asked = detailOf(began, "request").options?.["sloppy"];
   if (asked !== undefined) return asked === false;
-  const lacksOptions = !hasMarkedLoad(firstOfLab(eventLog)) && eventLog.lab.some((act) => isLab(act, "step"));
+  const lacksOptions =
+    !recordsOptions(firstOfLab(eventLog)) && eventLog.lab.some((act) => isLab(act, "step"));
   if (isJoined(eventLog) || lacksOptions) return null;
   return detailOf(firstOfLab(eventLog), "cluster").replication?.["sloppy"] !== true;
 }

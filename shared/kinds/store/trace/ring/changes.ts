@@ -97,11 +97,7 @@ const keepsPlace = ({ kind, switchedAt }: RecordedChange): boolean => kind === "
 function advance(change: OpenChange, event: RecordedEvent): void {
   const { at, name } = event;
   const { phase, isOnRing } = detailOf(event, "move");
-  // Old recordings have only the phase.
-  const hasSwitched =
-    isOnRing === undefined
-      ? phase === "switching" || phase === "done"
-      : isOnRing === (change.kind === "join");
+  const hasSwitched = isOnRing === (change.kind === "join");
   if (hasSwitched || name === "node-removed") change.switchedAt ??= at;
   if (phase === "done") change.endedAt ??= at;
   change.lastAt = at;

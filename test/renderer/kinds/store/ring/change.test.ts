@@ -16,9 +16,11 @@ describe("the join or leave that the ring shows", () => {
   const founded = happen(labLane, "node-added", { node: "node-2" });
   const added = happen(labLane, "node-added", { node: "node-3" });
   happen("node-3", "start", {});
-  const receiving = happen("node-3", "move", { about: "node-3", kind: "join", phase: "receiving" });
-  const done = happen("node-3", "move", { about: "node-3", kind: "join", phase: "done" });
-  const leaving = happen("node-3", "move", { about: "node-3", kind: "leave", phase: "receiving" });
+  const move = (kind: string, phase: string, isOnRing: boolean) =>
+    happen("node-3", "move", { about: "node-3", kind, phase, isOnRing });
+  const receiving = move("join", "receiving", false);
+  const done = move("join", "done", true);
+  const leaving = move("leave", "receiving", true);
   const removed = happen(labLane, "node-removed", { node: "node-3" });
   const { eventLog } = recorded(trace.events);
   const shown = (at: number, recentMs: number) => {
