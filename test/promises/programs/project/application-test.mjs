@@ -58,11 +58,8 @@ promise(
   },
 );
 
-promise(
-  { page: "systems.md", says: "Up to 32 different possible writes each get their own count of `times`" },
-  async (context) => {
-    const { system, answers } = await play(context, { loss: { times: 1 }, operations: scriptsAndWrites });
-    assert.deepEqual(answers, ["unknown", 3, "unknown", 5, 5]);
-    assert.equal((await system.verify()).verdict, "holds");
-  },
-);
+promise({ page: "systems.md", says: "| a possible write | yes | no |" }, async (context) => {
+  const { system, answers } = await play(context, { loss: { times: 1 }, operations: scriptsAndWrites });
+  assert.deepEqual(answers, ["unknown", 3, "unknown", 5, 5]);
+  assert.equal((await system.verify()).verdict, "holds");
+});
