@@ -56,10 +56,12 @@ export const upgraded = <Event extends TraceEvent>(events: readonly Event[]): Ev
 /** For an event that a running node sends to a lab of this release. */
 export const upgradeLive: Upgrade = upgradeOf(() => []);
 
+const isLoadOfLab = (act: TraceEvent): boolean =>
+  isLab(act, "load") && detailOf(act, "load").planned !== true;
+
 function contextOf(acts: readonly TraceEvent[]): Context {
   const isMarked = recordsOptions(acts.find((act) => isLab(act, "cluster")));
-  const isUnmarkedLoad = (act: TraceEvent) => isLab(act, "load") && detailOf(act, "load").planned !== true;
-  return { unmarkedLoads: isMarked ? [] : acts.filter(isUnmarkedLoad), exits: acts.filter(isExit) };
+  return { unmarkedLoads: isMarked ? [] : acts.filter(isLoadOfLab), exits: acts.filter(isExit) };
 }
 
 function missingFields(
