@@ -40,9 +40,10 @@ export interface BuiltSite {
 /** Runs the command of `npm run build:site`. */
 export async function buildSite(): Promise<BuiltSite> {
   const folder = mkdtempSync(join(tmpdir(), "lightcone site "));
+  const vite = join(root, "node_modules", "vite", "bin", "vite.js");
   const [, ...words] = manifest.scripts["build:site"].split(" ");
   const env = { ...process.env, NODE_ENV: "production" };
-  execFileSync(process.execPath, [...words, "--outDir", folder], { cwd: root, env });
+  execFileSync(process.execPath, [vite, ...words, "--outDir", folder], { cwd: root, env });
   const files = sirv(folder);
   const host = await serve((request, response) => {
     const [before, below] = request.url!.split(encodeURI(subPath));
