@@ -29,17 +29,22 @@ function read(format: number, settings: object, saved = (text: string): string |
   return readRecord(folder);
 }
 
-it("a record of format 1 is read with all its settings", () => {
-  expect(read(1, settings)).toHaveProperty("settings", settings);
+const ofKind = { clockStore: "sqlite", storage: {}, secret: "secret" };
+
+// Format 4 is below.
+it.each([
+  [1, settings],
+  [2, { ...ofKind, kind: "register", settings: { writeBack: false } }],
+  [3, { ...settings, clockStore: "/code/clocks.ts", storage: { log: "file", segmentSize: "16KiB" } }],
+  [5, { ...settings, replication: { autoCleanup: true } }],
+  [6, { ...settings, replication: { raft: { elections: "manual" } } }],
+  [7, { ...settings, zones: ["eu-a", "eu-b"] }],
+])("a record of format %i is read with all its settings", (format, stored) => {
+  expect(read(format, stored)).toHaveProperty("settings", stored);
 });
 
 it("a record that names a kind is never taken for one of the store", () => {
   expect(read(2, { ...settings, kind: "register" })).toMatch(/is damaged/);
-});
-
-it("a record of format 6 is read with its manual elections", () => {
-  const manual = { ...settings, replication: { raft: { elections: "manual" } } };
-  expect(read(6, manual)).toHaveProperty("settings", manual);
 });
 
 it("a record of 0.9.0 is written again as it was, and gets format 7 only with zones", () => {
@@ -69,7 +74,7 @@ const system = {
   hasDriver: false,
   hasUdp: false,
 };
-const ofSystem = { clockStore: "sqlite", storage: {}, secret: "secret", kind: "etcd", settings: {}, system };
+const ofSystem = { ...ofKind, kind: "etcd", settings: {}, system };
 
 it.each(["utf8", "utf16le"] as const)(
   "a record that an editor has saved as %s with a mark is read",

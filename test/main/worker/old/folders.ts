@@ -1,57 +1,70 @@
-/** The check that the folder of an earlier release opens whole. The node is alone, so nobody can refill it. */
-import { existsSync } from "node:fs";
-import { join } from "node:path";
-import { expect } from "vitest";
-import type { TestCluster, TestNode } from "../cluster.ts";
-import { Clients, conflicts } from "../procedures/clients.ts";
-import { judge, summarise } from "../procedures/judge.ts";
-import { firstRelease } from "./release.ts";
+/**
+ * The data directories that releases have written, each in an archive with what its clients were told. An archive is
+ * a ZIP file, compressed with Brotli. It never changes once it is committed. ./write.ts adds those of a new release.
+ */
+import { globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join, relative, sep } from "node:path";
+import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib";
+import { unzipSync, zipSync } from "fflate";
+import { reservePortsAgain } from "../../../../main/lab/processes/ports.ts";
+import { type Answer, eventually, type TestNode } from "../cluster.ts";
+import type { ClientsState } from "../procedures/clients.ts";
 
-export const storageKinds = ["sqlite", "file"] as const;
+/** The file `expected.json` of an archive. Beside it lies a directory for each node, or the file `backup`. */
+export interface Expected {
+  readonly nodes: readonly string[];
+  readonly flags: readonly string[];
+  readonly clients: ClientsState;
+  /** The idempotency keys of `order` that the release has stored. */
+  readonly orders: readonly string[];
+  /** The counter `visits`, in a table of the first node. */
+  readonly visits: number;
+}
 
-/** More than 32, so that 0.8.0 logs deltas. */
-const idempotencyKeys = Array.from({ length: 40 }, (_, index) => `order-${index}`);
-const visits = { name: "visits" };
+export const archivesFolder: string = join(import.meta.dirname, "folders");
+export const archiveNames = (): string[] => globSync("*/*.zip.br", { cwd: archivesFolder }).sort();
 
-const order = (node: TestNode, name: string) =>
+export const visits = { name: "visits" };
+export const order = (node: TestNode, name: string): Promise<Answer> =>
   node.request("PUT", "/api/v1/data/order", { value: name }, { "Idempotency-Key": name });
 
-/** The program at `entry` writes a snapshot and a log after it, and is killed. The present one then starts twice. */
-export async function expectFolderOpensWhole(
-  cluster: TestCluster,
-  { entry, commit }: { entry: string; commit: string },
-  storage: (typeof storageKinds)[number],
-): Promise<void> {
-  const flags = [
-    ...["n", "r", "w"].map((flag) => `--${flag}=1`),
-    ...["log", "snapshots", "clock-store"].map((flag) => `--${flag}=${storage}`),
-    `--replication=${JSON.stringify({ conflicts })}`,
-    "--recovery=strict",
-  ];
-  let node = await cluster.start("node-1", { flags, entry });
-  const clients = new Clients(() => [node], commit !== firstRelease);
-  // The first release stored only the last 16.
-  const remembered = commit === firstRelease ? idempotencyKeys.slice(-16) : idempotencyKeys;
-  const write = async (orders: readonly string[]) => {
-    await clients.round();
-    await clients.round();
-    await node.request("POST", "/api/v1/call/counter/increment", visits);
-    for (const name of orders) expect((await order(node, name)).status).toBe(200);
-  };
-  await write(idempotencyKeys.slice(0, 35));
-  expect((await node.request("POST", "/api/v1/snapshot")).status).toBe(200);
-  await write(idempotencyKeys.slice(35));
+/** A node dials the addresses in its directory, so it keeps its port. No other test's node gets one of these. */
+export const ports: Readonly<Record<string, number>> = { "node-1": 9471, "node-2": 9472 };
 
-  // The second start reads what the first may have rewritten.
-  for (let start = 1; start <= 2; start++) {
-    await node.signal("SIGKILL");
-    node = await cluster.restart(node, { flags });
-    await node.untilReady();
-    await clients.readAll();
-    expect((await node.request("POST", "/api/v1/query/counter/value", visits)).body["result"]).toBe(2);
-    for (const name of remembered) expect((await order(node, name)).body["repeated"], name).toBe(true);
-    await clients.round();
+/** Waits until no other run of these tests has the ports. */
+export async function holdPorts(): Promise<Disposable> {
+  const wanted = Object.values(ports);
+  const reserve = async (): Promise<Disposable | false> => {
+    const held = await reservePortsAgain(wanted);
+    const release = (): void => held.forEach((each) => each.release());
+    if (held.every(({ port }) => wanted.includes(port))) return { [Symbol.dispose]: release };
+    release();
+    return false;
+  };
+  return eventually(`the ports ${wanted.join(" and ")} to be free`, reserve);
+}
+
+export function pack(folder: string, expected: Expected, name: string): void {
+  const files: Record<string, Uint8Array> = { "expected.json": Buffer.from(JSON.stringify(expected)) };
+  for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
+    const path = join(entry.parentPath, entry.name);
+    const inZip = relative(folder, path).replaceAll(sep, "/");
+    if (entry.isDirectory()) files[`${inZip}/`] = new Uint8Array();
+    else files[inZip] = readFileSync(path);
   }
-  expect(summarise(judge(clients.record))).toEqual([]);
-  expect(existsSync(join(node.dataDir, "set-aside"))).toBe(false);
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
+  const archive = join(archivesFolder, name);
+  mkdirSync(dirname(archive), { recursive: true });
+  writeFileSync(archive, brotliCompressSync(zipSync(files, { level: 0 }), { params }));
+}
+
+export function unpack(name: string, folder: string): Expected {
+  const files = unzipSync(brotliDecompressSync(readFileSync(join(archivesFolder, name))));
+  for (const [inZip, bytes] of Object.entries(files)) {
+    const path = join(folder, inZip);
+    const isDirectory = inZip.endsWith("/");
+    mkdirSync(isDirectory ? path : dirname(path), { recursive: true });
+    if (!isDirectory) writeFileSync(path, bytes);
+  }
+  return JSON.parse(readFileSync(join(folder, "expected.json"), "utf8")) as Expected;
 }

@@ -56,6 +56,12 @@ async function forEach(keys: readonly Key[], work: (key: Key) => Promise<unknown
   await Promise.all(Array.from({ length: requestsAtOnce }, client));
 }
 
+/** All that clients know. It can be stored as JSON. */
+export interface ClientsState {
+  readonly record: readonly Entry[];
+  readonly keys: readonly Key[];
+}
+
 export class Clients {
   readonly record: Entry[] = [];
   readonly #nodes: () => readonly TestNode[];
@@ -72,6 +78,19 @@ export class Clients {
       ...this.#newKeys("counter", counterKeys),
       ...this.#newKeys("strong", hasStrongKeys ? 3 : 0),
     ];
+  }
+
+  /** Clients that continue where others have stopped. All keys go through their cycles. */
+  static resume(nodes: () => readonly TestNode[], { record, keys }: ClientsState): Clients {
+    const clients = new Clients(nodes, false);
+    clients.record.push(...record);
+    clients.#keys.splice(0, Infinity, ...keys);
+    clients.#active = keys;
+    return clients;
+  }
+
+  get state(): ClientsState {
+    return { record: this.record, keys: this.#keys };
   }
 
   /** Takes the next step of each key, and repeats it until it is acknowledged. */
