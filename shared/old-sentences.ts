@@ -1,30 +1,8 @@
 /**
- * Reads facts from the sentences of releases up to 0.9.0, whose nodes and recordings have no fields for them. Call these
+ * Reads facts from the sentences of releases up to 0.9.0, whose recordings have no fields for them. Call these
  * functions only where the field is absent. The patterns match what those releases wrote, so they must not change when
  * a current message is reworded.
  */
-import type { Shortfall } from "./shortfall.ts";
-
-const tooFew = /can(not)? be reached|had \d+ of \d+|answered in time|room for only|is resyncing/;
-const someAnswered = /had [1-9]\d* of \d+ (replies|durable copies)|needs (?!1 )\d+ .*smaller quorum/;
-
-/** The `shortfall` of a node's error. */
-export function oldShortfall(code: string, message: string): Shortfall | undefined {
-  if (!["quorum_not_met", "timed_out", "unavailable"].includes(code)) return undefined;
-  const node = /^(\S+) did not answer/.exec(message)?.[1];
-  if (node !== undefined) return { kind: "node", node };
-  if (!tooFew.test(message)) return undefined;
-  if (!someAnswered.test(message)) return { kind: "replicas" };
-  return { kind: "replicas", lower: message.includes("(r)") ? "r" : "w" };
-}
-
-/** Whether a node's error, which the message may quote, has the reason "unknown_route". */
-export const isOldUnknownRoute = (message: string): boolean => message.includes("There is nothing at /");
-
-/** The `kind` of a refused handshake. */
-export const oldRefusalKind = (reason: string): "same-name" | undefined =>
-  /^it calls itself .+, and so does this node$/.test(reason) ? "same-name" : undefined;
-
 /** The `finding` of the event "property-broken". */
 export function oldFinding(
   name: string,

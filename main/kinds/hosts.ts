@@ -34,7 +34,6 @@ const runs: Index<KindRuns> = {
 /** For a kind that has nothing but a core. */
 const plainHost: KindHost = {
   backend: (settings, from) => new WorkerBackend(settings, from),
-  recordFormat: () => 2,
 };
 
 export const allHosts: readonly KindHost[] = Object.values(hosts);

@@ -7,7 +7,7 @@
 import { join } from "node:path";
 import { z } from "zod";
 import { clockStoreSchema } from "../../shared/contract/state.ts";
-import { storageDefaults, storageSettingsSchema } from "../../shared/contract/storage.ts";
+import { storageSettingsSchema } from "../../shared/contract/storage.ts";
 import { kindSettingsSchema } from "../../shared/kinds/labs.ts";
 import { flawOf } from "../../shared/text/json-flaw.ts";
 import { decodeText } from "../../shared/text/decode.ts";
@@ -20,8 +20,7 @@ import { hostOf } from "../kinds/hosts.ts";
 const recordName = "cluster.json";
 /**
  * Format 2 names a kind of node, format 3 has code files, a program or settings of the log, format 4 a system,
- * format 5 the setting `autoCleanup`, format 6 `raft.elections`, and format 7 zones. A cluster is written in the lowest
- * format that can describe it, so that earlier versions can resume it.
+ * format 5 the setting `autoCleanup`, format 6 `raft.elections`, and format 7 zones. Each can describe all earlier ones.
  */
 export const clusterFormatMax = 7;
 
@@ -58,15 +57,9 @@ export function codeFilesOfRecord({
   return [...new Set([...named.filter(isCodeFile), ...(hostOf(settings).codeFiles?.(settings) ?? [])])];
 }
 
-function formatOf(record: ClusterRecord): number {
-  const names = [record.settings, ...record.roster.nodes].flatMap(({ storage }) => Object.keys(storage));
-  const hasMore = codeFilesOfRecord(record).length > 0 || names.some((name) => !(name in storageDefaults));
-  return Math.max(hostOf(record.settings).recordFormat(record.settings), hasMore ? 3 : 1);
-}
-
 /** Durable on return. */
 export function writeRecord(folder: string, record: ClusterRecord): void {
-  const text = `${JSON.stringify({ format: formatOf(record), ...record }, null, 2)}\n`;
+  const text = `${JSON.stringify({ format: clusterFormatMax, ...record }, null, 2)}\n`;
   replaceWhole(new RealDisk(), join(folder, recordName), Buffer.from(text));
 }
 

@@ -12,7 +12,6 @@ import { parseJson } from "../../shared/text/json.ts";
 import { CallError, type NodeClient, type NodeRequest } from "../http/node-client.ts";
 import { answerMsFor } from "../../shared/lab/pacer.ts";
 import type { Shortfall } from "../../shared/shortfall.ts";
-import { oldShortfall } from "../../shared/old-sentences.ts";
 
 export interface HttpTarget extends Pick<NodeRequest, "after"> {
   readonly id: string;
@@ -145,6 +144,5 @@ export function readBody<Value>(node: string, body: unknown, schema: z.ZodType<V
 /** Throws LabError when the body of a node's answer is an error. */
 export function throwIfRefused(body: unknown): void {
   const error = errorSchema.safeParse(body).data?.error;
-  if (error !== undefined)
-    throw refusalOf({ ...error, shortfall: error.shortfall ?? oldShortfall(error.code, error.message) });
+  if (error !== undefined) throw refusalOf(error);
 }

@@ -56,8 +56,6 @@ export interface HostedCluster extends Pick<LabCluster, "recorder" | "notify"> {
 export interface KindHost {
   /** `from` is the node program to start, or a finder of nodes that run already. */
   backend(settings: KindSettings, from: string | NodeFinder): NodeBackend;
-  /** The lowest format of cluster.json that can describe such a cluster. */
-  recordFormat(settings: KindSettings): number;
   /** True when the nodes are not Lightcone's own program. The lab then controls neither their pace nor their storage. */
   readonly isForeign?: true;
   /** What the lab offers beside the kinds that have a core. */

@@ -10,7 +10,7 @@ import type { NodeId } from "../../shared/ids.ts";
 import { parseJson } from "../../shared/text/json.ts";
 import { readAtMost } from "../files/text.ts";
 import { readStoredClock } from "./clocks/stored-clock.ts";
-import { checkFormat, checkOwner, databasePath, nodeFormatVersion, type Owner } from "./node-database.ts";
+import { checkFormat, checkOwner, databasePath, firstFormatWithLog, type Owner } from "./node-database.ts";
 import type { StartKinds } from "./node-kinds.ts";
 import { NodeStoreError } from "./node-store-error.ts";
 import { NodeTrace } from "./node-trace.ts";
@@ -59,7 +59,7 @@ export class DamagedDatabase {
   /** True for formats from before there was a log: nothing here can read those. */
   get isOld(): boolean {
     const format = this.#ask((database) => database.pragma("user_version", { simple: true }) as number);
-    return format !== undefined && format > 0 && format < nodeFormatVersion && this.kinds === null;
+    return format !== undefined && format > 0 && format < firstFormatWithLog && this.kinds === null;
   }
 
   /** The entries of table `meta`. */

@@ -13,8 +13,6 @@ export interface DataLayout {
   readonly rowBytes?: (row: Mutation) => number;
   /** Absent when nodes of this kind cannot refill each other. The recovery mode `rebuild` then refuses. */
   readonly refill?: RefillRules | undefined;
-  /** True when the node has a zone, or these rows depend on zones (./start-marks). */
-  readonly hasZones?: (tables: Tables) => boolean;
   /** Absent when nodes of this kind never give rows up. */
   readonly quarantine?: QuarantineRules | undefined;
   /**
@@ -48,7 +46,7 @@ export interface RefillRules {
   lastPurgeIn(sound: Tables): number;
   /** The rows with which the node waits for its refill. `tables` has all intact rows. */
   keptOnRebuild(tables: Tables, lastPurge: number): Iterable<Mutation>;
-  /** True while there are rows that the node must not use without asking its peers (./start-marks). */
+  /** True while there are rows that the node must not use without asking its peers. */
   mustAskPeers(tables: Tables): boolean;
   /** The row that tells the node that it goes on with a part of its data. `sound`: the rows before the first loss. */
   markOfLoss(cause: LossCause, sound: Tables): Mutation;

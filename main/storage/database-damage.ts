@@ -10,7 +10,7 @@
  */
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import type Database from "better-sqlite3";
-import { databasePath, nodeFormatVersion } from "./node-database.ts";
+import { databasePath, firstFormatWithLog } from "./node-database.ts";
 import { readKinds } from "./node-kinds.ts";
 import type { NodeMeta } from "./node-meta.ts";
 import { NodeStoreError } from "./node-store-error.ts";
@@ -58,7 +58,7 @@ export function checkHeader(dataDir: string): void {
 
 /** Throws NodeStoreError "damaged" when the header names an older format, which did not record the kinds of store. */
 export function checkOldFormat(format: number, meta: NodeMeta): void {
-  if (format < nodeFormatVersion && readKinds(meta) !== null)
+  if (format < firstFormatWithLog && readKinds(meta) !== null)
     throw new NodeStoreError("damaged", "its header has a wrong format number");
 }
 

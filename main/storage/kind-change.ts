@@ -23,8 +23,6 @@ import { disposable } from "../files/with-file.ts";
 import type { TransactionLog } from "./log/transaction-log.ts";
 import { type StartKinds, type StoreContext, type Stores, storesOf } from "./node-kinds.ts";
 import type { SnapshotStore } from "./snapshots/snapshot-store.ts";
-import { type DowngradeMark, markFor } from "../../shared/node/tables/downgrade-mark.ts";
-import { beginMarked } from "./snapshots/marked.ts";
 
 /** Rows that a snapshot gets at a time. */
 const rowsAtOnce = 1_000;
@@ -39,7 +37,6 @@ export interface KindChange {
   /** Clock of the newest transaction. */
   readonly clock: VectorClock;
   readonly versions: SchemaVersions;
-  readonly downgradeMark: DowngradeMark | undefined;
   /** Makes the new kinds count from now on; durable on return. */
   readonly settle: () => void;
 }
@@ -84,10 +81,7 @@ export function changeKinds(change: KindChange): ChangedKind {
   return { source: isNewLog ? fresh.source : old.source, snapshots: fresh.snapshots, log: opened.log, lines };
 }
 
-function writeSnapshot(
-  { tables, log, clock, old, versions, downgradeMark }: KindChange,
-  snapshots: SnapshotStore,
-): void {
+function writeSnapshot({ tables, log, clock, old, versions }: KindChange, snapshots: SnapshotStore): void {
   using picture = disposable(tables.picture());
   const head = {
     position: log.last,
@@ -96,7 +90,7 @@ function writeSnapshot(
     versions,
     index: picture.index,
   };
-  const writer = beginMarked(snapshots, head, markFor(downgradeMark, tables));
+  const writer = snapshots.begin(head);
   for (let rows = picture.take(rowsAtOnce); rows.length > 0; rows = picture.take(rowsAtOnce))
     writer.add(rows);
   writer.finish();

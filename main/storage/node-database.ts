@@ -24,15 +24,14 @@ import { join } from "node:path";
 import Database from "better-sqlite3";
 import type { NodeId } from "../../shared/ids.ts";
 import { RealDisk } from "./disk/real-disk.ts";
+import type { NodeSql } from "./node-sql.ts";
 import { NodeStoreError } from "./node-store-error.ts";
 import { isFull, refusedAccess } from "./refused-access.ts";
 
 /** Raise it when an older program would read the file wrongly. Skip the numbers that ./pages/header takes for damage. */
-export const nodeFormatVersion = 4;
-/** The same format, while earlier releases must not start the node (./start-marks). */
-export const unconfirmedFormatVersion = 5;
-/** The same format, for a node with a zone. Earlier releases would look for its keys on other nodes. */
-export const zonesFormatVersion = 6;
+export const nodeFormatVersion = 6;
+/** The first format with a log. Formats 5 and 6 have its tables, and differ only in the releases that refuse them. */
+export const firstFormatWithLog = 4;
 /** "LCND" in ASCII. */
 export const applicationId = 0x4c434e44;
 
@@ -138,6 +137,15 @@ export function removeDatabase(path: string): void {
   for (const suffix of ["-wal", "-shm", ""]) rmSync(path + suffix, { force: true });
 }
 
+/**
+ * Makes earlier releases refuse the directory, because they might misread what this one writes. Call it before the log
+ * is written: snapshots have a number of their own. Durable on return.
+ */
+export function raiseFormat(sql: NodeSql): void {
+  if (sql.database.pragma("user_version", { simple: true }) !== nodeFormatVersion)
+    sql.transact(true, () => sql.database.exec(`PRAGMA user_version = ${nodeFormatVersion}`));
+}
+
 function makeTables(database: Database.Database, owner: Owner): void {
   database.exec(
     `BEGIN; ${schema} PRAGMA application_id = ${applicationId}; PRAGMA user_version = ${nodeFormatVersion};`,
@@ -216,10 +224,10 @@ export function checkFormat(database: Database.Database): void {
     );
   }
   const version = database.pragma("user_version", { simple: true }) as number;
-  if (version > zonesFormatVersion) {
+  if (version > nodeFormatVersion) {
     throw new NodeStoreError(
       "newer_format",
-      `${database.name} has format ${version} and this Lightcone reads up to ${zonesFormatVersion}; use the newer Lightcone, or another --data-dir.`,
+      `${database.name} has format ${version} and this Lightcone reads up to ${nodeFormatVersion}; use the newer Lightcone, or another --data-dir.`,
     );
   }
 }

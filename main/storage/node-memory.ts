@@ -12,7 +12,7 @@ import type { FaultyDisk } from "./disk/faulty-disk.ts";
 import { type HeapRoom, LoadMeter } from "./heap/load-meter.ts";
 import type { LogSource, TransactionLog } from "./log/transaction-log.ts";
 import { forgetReached, readReached } from "./log-witness.ts";
-import { nodeFormatVersion } from "./node-database.ts";
+import { firstFormatWithLog, nodeFormatVersion, raiseFormat } from "./node-database.ts";
 import { changeKinds } from "./kind-change.ts";
 import {
   foundKinds,
@@ -34,7 +34,6 @@ import { recovery } from "./recovery/recover.ts";
 import type { LogRecovery, Recovered, RecoveryProgress } from "./recovery/recovered.ts";
 import type { SnapshotStore } from "./snapshots/snapshot-store.ts";
 import type { Copied } from "./set-aside-log.ts";
-import { formatFor, markFormat } from "./start-marks.ts";
 
 export interface MemoryOptions extends DataLayout {
   readonly dataDir: string;
@@ -83,7 +82,7 @@ export function* openingMemory(
   reachedFile: ReachedFile,
 ): Generator<RecoveryProgress, Memory> {
   const meta = new NodeMeta(sql.database);
-  const isCurrent = format >= nodeFormatVersion && (readKinds(meta)?.log ?? "sqlite") === "sqlite";
+  const isCurrent = format >= firstFormatWithLog && (readKinds(meta)?.log ?? "sqlite") === "sqlite";
   const reachedInDatabase = isCurrent ? reachedFile.read() : 0;
   const context = { ...given, reached: readReached(meta), reachedInDatabase };
   const put = (kinds: StartKinds) => () => {
@@ -95,29 +94,24 @@ export function* openingMemory(
     });
   };
   const lines: string[] = [];
-  if (format < nodeFormatVersion) lines.push(upgradeOld(options, sql, meta, context, format));
+  if (format < firstFormatWithLog) lines.push(upgradeOld(options, sql, meta, context, format));
   const stored = readKinds(meta);
   const from = stored ?? foundKinds(context);
   const to = startKindsFor(options.log, options.snapshots, from);
   const old = storesOf(from ?? to, context);
   const { recovery: mode, schema, refill, now } = options;
   const assertWritable = () => assertWhole(sql.database);
-  const beforeLoss = (intact: Iterable<Copied>, kept: Tables): string => {
-    const line = copyIntact(options, old.source.kind, intact);
-    if (refill?.mustAskPeers(kept) === true)
-      sql.transact(true, () => markFormat(sql.database, formatFor(options, kept)));
-    return line;
-  };
+  const beforeLoss = (intact: Iterable<Copied>): string => copyIntact(options, old.source.kind, intact);
   const meter = new LoadMeter({ ...old, schema }, options.heap, options.rowBytes);
   const recovered = yield* recovery({ ...old, mode, schema, refill, now, assertWritable, beforeLoss }, meter);
+  raiseFormat(sql);
   const found = { ...recovered, peakBytes: meter.peakBytes };
   if (from?.log === "memory" && meta.get("life") !== undefined) lines.push(goneSentence);
   if (from === null || isSame(from, to)) {
     if (stored === null) put(to)();
     return memoryOf(options, context, to, { ...found, ...old }, lines);
   }
-  const { downgradeMark } = schema;
-  const change = changeKinds({ ...found, from, to, context, old, downgradeMark, settle: put(to) });
+  const change = changeKinds({ ...found, from, to, context, old, settle: put(to) });
   const done = [...lines, ...change.lines];
   return memoryOf(options, context, to, { ...found, ...change, lines: found.lines }, done);
 }

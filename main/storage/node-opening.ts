@@ -20,9 +20,9 @@ import {
   closeUntouched,
   databasePath,
   explain,
+  firstFormatWithLog,
   growLog,
   makeDataDirectory,
-  nodeFormatVersion,
   type OpenedDatabase,
   openNodeDatabase,
   openNodeDatabaseForReading,
@@ -179,7 +179,7 @@ function openOrReplaceUnused(owner: Owner): OpenedDatabase {
 function holdsNoData(database: Database.Database): boolean {
   try {
     const meta = new NodeMeta(database);
-    const isCurrent = database.pragma("user_version", { simple: true }) === nodeFormatVersion;
+    const isCurrent = (database.pragma("user_version", { simple: true }) as number) >= firstFormatWithLog;
     return isCurrent && readKinds(meta) === null && meta.get("life") === undefined;
   } catch {
     return false;

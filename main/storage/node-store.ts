@@ -56,9 +56,8 @@ import type { SnapshotInfo, SnapshotStore } from "./snapshots/snapshot-store.ts"
 import { type SnapshotProgress, Snapshotter } from "./snapshots/snapshotter.ts";
 import { inTurns } from "./steps.ts";
 import type { TraceReader } from "./trace-blobs.ts";
-import { causesMark, markFor, withoutMark } from "../../shared/node/tables/downgrade-mark.ts";
-import { hasMark } from "./snapshots/marked.ts";
-import { formatFor, StartMarks } from "./start-marks.ts";
+import { withoutMark } from "../../shared/node/tables/downgrade-mark.ts";
+import { StartMarks } from "./start-marks.ts";
 import { QuarantineCopy } from "./quarantine-copy.ts";
 
 /** What one or more outputs of the core ask to be kept. */
@@ -169,7 +168,7 @@ export class NodeStore {
     this.#reached = this.source.kind === "sqlite" ? opened.reached : null;
     this.#kept = opened.kept;
     this.#quarantineCopy = new QuarantineCopy(options, this.#sql, this.#meta);
-    this.#marks = new StartMarks(this.#sql, this.#meta, () => formatFor(options, this.tables));
+    this.#marks = new StartMarks(this.#sql, this.#meta);
     this.#peakBytes = memory.peakBytes;
     this.#sql.waitForLocks(options.lockWaitMs ?? lockWaitMsDefault, options.report);
     this.#ownClocks = opened.clocks;
@@ -280,7 +279,6 @@ export class NodeStore {
         this.#marks.beginLife(this.source.kind !== "memory" && this.#options.sync === "off");
       }),
     );
-    this.#markAgainstDowngrade();
     this.onCommitted(() => {
       if (this.#marks.committed()) this.#write(() => this.#marks.update(this.log));
     });
@@ -473,25 +471,10 @@ export class NodeStore {
     if (transactions.length > 0) this.#apply(transactions);
   }
 
-  /** An earlier release may have left the data without its mark. A start reads the log after the newest snapshot. */
-  #markAgainstDowngrade(): void {
-    const { schema, now } = this.#options;
-    const mark = markFor(schema.downgradeMark, this.tables);
-    if (mark === undefined || hasMark(this.snapshots.list()[0], mark)) return;
-    this.#write(() => this.log.setVersions(schema.versionsWithDeltas));
-    const transactions = [{ clock: this.#clock, at: now(), mutations: [{ ...mark.row, row: undefined }] }];
-    this.commit({ transactions, events: [], operations: [], clock: null });
-  }
-
-  /**
-   * Copies what the transactions quarantine, and replaces long rows by deltas. Before the first delta, and before the
-   * cause of a downgrade mark, the log records the versions that earlier releases refuse.
-   */
+  /** Copies what the transactions quarantine, and replaces long rows by deltas. */
   #prepareForLog(transactions: readonly Transaction[]): readonly Transaction[] {
     this.#quarantineCopy.before(transactions, this.tables);
-    const { modules, versionsWithDeltas, downgradeMark } = this.#options.schema;
-    if (transactions.some(({ mutations }) => mutations.some((each) => causesMark(downgradeMark, each))))
-      this.log.setVersions(versionsWithDeltas);
+    const { modules, versionsWithDeltas } = this.#options.schema;
     const logged = withDeltas(transactions, this.tables, modules, this.#staysWhole);
     if (logged === transactions) return logged;
     this.log.setVersions(versionsWithDeltas);
@@ -607,13 +590,11 @@ export class NodeStore {
   #makeSnapshotter(isLogKept: boolean): Snapshotter {
     const { tables, log, snapshots } = this;
     const { schema, now, report, snapshotLogBytesMin: logBytesMin, retainedBytes } = this.#options;
-    const { versions, downgradeMark } = schema;
     return new Snapshotter({
       tables,
       log,
       snapshots,
-      versions,
-      downgradeMark,
+      versions: schema.versions,
       now,
       report,
       isLogKept,

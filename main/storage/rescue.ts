@@ -47,7 +47,7 @@ import { FileSnapshotStore } from "./snapshots/file-snapshot-store.ts";
 import { MemorySnapshotStore } from "./snapshots/memory-snapshot-store.ts";
 import { SnapshotError, type SnapshotStore } from "./snapshots/snapshot-store.ts";
 import { SqliteSnapshotStore } from "./snapshots/sqlite-snapshot-store.ts";
-import { formatFor, markFormat, unflushedName } from "./start-marks.ts";
+import { unflushedName } from "./start-marks.ts";
 import { damageIn } from "./log/damage.ts";
 
 /** The contents with which the new node.db begins. */
@@ -252,7 +252,7 @@ function make(options: MemoryOptions, { kinds, meta, clock, memory }: Beginning)
     if (memory !== null) {
       const { tables, position, index, at } = memory;
       const snapshots = new SqliteSnapshotStore({ database, disk, owner });
-      writeSnapshot(snapshots, schema, tables, { position, clock, at, versions: schema.versions, index });
+      writeSnapshot(snapshots, tables, { position, clock, at, versions: schema.versions, index });
       snapshots.close();
       new SqliteLogSource({ database, disk, owner }).open(position).log.close();
     }
@@ -261,7 +261,6 @@ function make(options: MemoryOptions, { kinds, meta, clock, memory }: Beginning)
     database.transaction(() => {
       for (const [name, value] of meta) notes.put(name, value);
       writeKinds(notes, kinds);
-      if (memory !== null) markFormat(database, formatFor(options, memory.tables));
       if (clock[node] !== undefined) clocks.save(node, clock);
     })();
     disk.gate("sync", database.name);

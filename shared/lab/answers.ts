@@ -9,7 +9,6 @@ const codes: Readonly<Record<string, LabErrorCode>> = {
   bad_quorum: "bad_input",
   bad_context: "bad_input",
   bad_value: "bad_input",
-  session_too_large: "bad_input",
   too_large: "bad_input",
   timed_out: "timed_out",
   compare_failed: "compare_failed",

@@ -1,7 +1,7 @@
 /** The settings that must be the same on all nodes of a cluster, compared when two nodes first talk to each other. */
 import { z } from "zod";
 
-/** Values by flag. Settings with many parts are given as a digest. Nodes of earlier versions send none. */
+/** Values by flag. Settings with many parts are given as a digest. */
 export const agreement = z.record(z.string().max(40), z.string().max(80));
 export type Agreement = z.infer<typeof agreement>;
 
@@ -39,5 +39,5 @@ export function disagreement(
 function missingFlag({ node, agreement: own = {} }: Side, other: Side): string | null {
   const flag = Object.keys(own).find((name) => own[name] === given && other.agreement?.[name] === undefined);
   if (flag === undefined) return null;
-  return `${node} runs with ${flag}, and ${other.node} without it or on a release that lacks it: either all nodes of a cluster have ${flag}, or none. Start ${other.node} with ${flag}, or ${node} without ${flag}, whichever differs from the rest. To add it, stop them all, then start each with ${flag}`;
+  return `${node} runs with ${flag}, and ${other.node} without it: either all nodes of a cluster have ${flag}, or none. Start ${other.node} with ${flag}, or ${node} without ${flag}, whichever differs from the rest. To add it, stop them all, then start each with ${flag}`;
 }

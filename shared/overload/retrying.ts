@@ -63,7 +63,6 @@ const finalErrors: ReadonlySet<string> = new Set([
   "bad_context",
   "bad_value",
   "too_large",
-  "session_too_large",
   "compare_failed",
 ]);
 

@@ -14,7 +14,7 @@ import { exploreBesideSpin } from "./explore-spin.ts";
 import { faults } from "./faults.ts";
 import { handContinue } from "./hand-continue.ts";
 import { hotIdempotent, hotSiblings } from "./hot-key.ts";
-import { huntAlgorithm, huntBesideRelease, huntPublished } from "./hunt.ts";
+import { huntAlgorithm, huntPublished } from "./hunt.ts";
 import { fourHours, liveMinute, liveTenMinutes } from "./feeding.ts";
 import { importGrowth } from "./import.ts";
 import { joinedLab } from "./joined-lab.ts";
@@ -26,11 +26,10 @@ import { reportPage } from "./report-page.ts";
 import { proofs } from "./proofs.ts";
 import { programLatency, programMessages } from "./program.ts";
 import { put1, put64, strongGet64, strongPut1, strongPut64 } from "./put.ts";
-import { put1BesideRelease, put64BesideRelease, put64WithTls } from "./put-shares.ts";
+import { put64WithTls } from "./put-shares.ts";
 import { failover, raftCore, splitVotes } from "./raft.ts";
 import { clusterSnapshot } from "./snapshots.ts";
 import { chartMillion, foreignMillion, million, millionAsStory, tenMillion } from "./recording.ts";
-import { experimentBesideSimulate } from "./experiment.ts";
 import { recorder } from "./recorder.ts";
 import { recoverFive, recoverMillion, recoverTail } from "./recover.ts";
 import { allDemonstrations, simulateFive, simulateForAnHour, thousandMembers } from "./simulate.ts";
@@ -100,8 +99,6 @@ const benches: Record<string, () => Promise<void>> = {
   "check-public": checkPublic,
   "sim-5": simulateFive,
   "hand-continue": handContinue,
-  experiment: experimentBesideSimulate,
-  "hunt-release": huntBesideRelease,
   "hunt-algorithm": huntAlgorithm,
   explore,
   "sim-memory": simulateForAnHour,
@@ -113,8 +110,6 @@ const benches: Record<string, () => Promise<void>> = {
 };
 /** Several minutes each: only when named. */
 const longBenches: Record<string, () => Promise<void>> = {
-  "put-64-release": put64BesideRelease,
-  "put-1-release": put1BesideRelease,
   "put-64-tls": put64WithTls,
   "hunt-published": huntPublished,
   proofs,

@@ -97,18 +97,17 @@ export async function membersAt(port: number): Promise<Members> {
   return (await answerOf<{ cluster_members?: Members }>(port, "/gossip/members"))?.cluster_members ?? {};
 }
 
-/** Runs `body` when all nodes of a new cluster have entered the ring. `entry` is the program of another version. */
+/** Runs `body` when all nodes of a new cluster have entered the ring. */
 export async function withCluster<T>(
   nodes: number,
   flags: readonly string[],
   body: (ports: readonly number[], pids: readonly number[]) => Promise<T>,
-  entry = workerEntry,
 ): Promise<T> {
   const ports = await freePorts(nodes);
   const isTls = flags.some((flag) => flag.startsWith("--tls-cert"));
   return withProcesses(async (dir, start) => {
     const children = ports.map((_, index) =>
-      start(process.execPath, [...nodeArgs(index, ports, dir).with(0, entry), ...flags]),
+      start(process.execPath, [...nodeArgs(index, ports, dir), ...flags]),
     );
     for (const port of ports) {
       await until(`${nodes} nodes on the ring`, 300_000, async () => {

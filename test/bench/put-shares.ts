@@ -1,5 +1,5 @@
 /**
- * The rate of eventual puts as a share of another cluster's: that of the release 139d98c, or one without TLS.
+ * The rate of eventual puts with TLS, as a share of the rate without it.
  *
  * The speed of a machine can change by a quarter between two runs, which hides a difference of a few percent. So both
  * clusters are up together, and the load goes to one and then to the other, in short slices. Of two equal clusters, the
@@ -11,7 +11,6 @@ import type { Socket } from "node:net";
 import { connect } from "node:tls";
 import { httpRequest, runLoad } from "../../main/speed/http-load.ts";
 import { TestAuthority, trust } from "../certificates.ts";
-import { release, unpackRelease } from "../main/worker/old/release.ts";
 import { withCluster, withProcesses } from "./processes.ts";
 import { report } from "./report.ts";
 
@@ -95,23 +94,9 @@ async function reportShare(
 }
 
 const three =
-  (flags: readonly string[], entry?: string): Starter =>
+  (flags: readonly string[]): Starter =>
   (use) =>
-    withCluster(3, flags, (ports, pids) => use({ ports, pids }), entry);
-
-function putBesideRelease(bench: string, connections: number): Promise<void> {
-  return withProcesses((dir) => {
-    const entry = unpackRelease(dir);
-    return reportShare(
-      { bench, unit: `% of ${release}`, target: 95 },
-      [three([]), three([], entry)],
-      connections,
-    );
-  });
-}
-
-export const put64BesideRelease = () => putBesideRelease("put-64-release", 64);
-export const put1BesideRelease = () => putBesideRelease("put-1-release", 1);
+    withCluster(3, flags, (ports, pids) => use({ ports, pids }));
 
 /** With TLS for the clients and between the nodes. */
 export function put64WithTls(): Promise<void> {

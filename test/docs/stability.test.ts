@@ -3,12 +3,8 @@ import { clusterFormatMax } from "../../main/lab/cluster-record.ts";
 import { mergedFormat } from "../../main/hunt/ledger-file.ts";
 import { labProtocol } from "../../main/worker/labs/terms.ts";
 import { logFormat } from "../../main/storage/log/segment-head.ts";
-import {
-  nodeFormatVersion,
-  unconfirmedFormatVersion,
-  zonesFormatVersion,
-} from "../../main/storage/node-database.ts";
-import { snapshotFormatVersion, zonesSnapshotFormat } from "../../main/storage/snapshots/frames.ts";
+import { nodeFormatVersion } from "../../main/storage/node-database.ts";
+import { snapshotFormatVersion } from "../../main/storage/snapshots/frames.ts";
 import { sourceSchema } from "../../shared/contract/source.ts";
 import { pageVersion } from "../../shared/formats/html-page/blocks.ts";
 import { protocolVersion } from "../../main/worker/peers/handshake.ts";
@@ -22,10 +18,10 @@ const numbersIn = (cell: string): number[] => cell.split(";").map((part) => Numb
 it("docs/stability.md has all present numbers of each format", () => {
   const rows = textOfFile("docs/stability.md").matchAll(/^\| ([^|]+) \| (\d[^|]*) \|/gm);
   expect(Object.fromEntries(rows.map(([, name, cell]) => [name, numbersIn(cell!)]))).toEqual({
-    "`node.db`": [nodeFormatVersion, unconfirmedFormatVersion, zonesFormatVersion],
+    "`node.db`": [nodeFormatVersion],
     "rows of `kv`": [1, 2],
     "log segments": [logFormat],
-    "snapshots, and the files in `delta-bases/`": [snapshotFormatVersion, zonesSnapshotFormat],
+    "snapshots, and the files in `delta-bases/`": [snapshotFormatVersion],
     "events of a [recording](sessions.md)": [traceVersion],
     "source of a recording": [sourceSchema.shape.format.value],
     "[slides](export.md#slides) of a recording": [slidesFormat],

@@ -12,12 +12,7 @@ import type { SnapshotHead, SnapshotInfo, SnapshotWriter } from "../../storage/s
 import { slicesOf } from "../../storage/steps.ts";
 
 /** When `finish` returns, the file has its name and is complete and durable. Throws SnapshotError. */
-export function snapshotFileWriter(
-  path: string,
-  owner: LogOwner,
-  head: SnapshotHead,
-  format?: number,
-): SnapshotWriter {
+export function snapshotFileWriter(path: string, owner: LogOwner, head: SnapshotHead): SnapshotWriter {
   const disk = new RealDisk();
   // A name that is not in use, so that no existing file is overwritten.
   const temporary = `${path}.${process.pid}${temporarySuffix}`;
@@ -40,7 +35,7 @@ export function snapshotFileWriter(
       disk.remove(temporary);
     },
   };
-  return new FramedWriter(place, owner, head, format);
+  return new FramedWriter(place, owner, head);
 }
 
 const rowsAtOnce = 1_000;

@@ -9,7 +9,6 @@ import { algorithmOf } from "../../../shared/kinds/algorithm/lab/lab.ts";
 
 export const algorithmHost: KindHost = {
   backend: (settings, from) => new WorkerBackend(settings, from),
-  recordFormat: () => 2,
 
   check(params) {
     if (!isAlgorithmFile(params.kind)) kindSettingsFor(params);

@@ -40,7 +40,6 @@ export const programHost: KindHost = {
       throw new LabError("refused", "Programs cannot be joined: start them with --bin.");
     return new ProgramBackend(settings);
   },
-  recordFormat: () => 3,
   isForeign: true,
   offered: () => [programInfo()],
 

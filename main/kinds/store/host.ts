@@ -8,12 +8,6 @@ export const storeHost: KindHost = {
     if (settings.kind === undefined) return new StoreBackend(settings, from);
     throw badInput('The settings of the store name no "kind": leave that field out.');
   },
-  recordFormat(settings) {
-    if (settings.kind !== undefined) return 1;
-    if (settings.zones !== undefined) return 7;
-    if (settings.replication.raft?.elections !== undefined) return 6;
-    return "autoCleanup" in settings.replication ? 5 : 1;
-  },
   scenarioSettings: storeSettingsOf,
   codeFiles: (settings) => (settings.kind === undefined && settings.modules) || [],
 };

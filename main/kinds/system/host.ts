@@ -39,7 +39,6 @@ export const systemHost: KindHost = {
       throw new LabError("refused", "Real servers cannot be joined: start them with --system.");
     return new SystemBackend(ofSystem(settings));
   },
-  recordFormat: () => 4,
   isForeign: true,
   offered: shippedSystemKinds,
   scenarioSettings: ({ kind, settings = {}, system }) => ({

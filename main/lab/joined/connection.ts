@@ -31,7 +31,6 @@ import {
   nodeSilentBeatsMax,
 } from "../../worker/labs/terms.ts";
 import { type ClockOffset, OffsetEstimate } from "./clock-offset.ts";
-import { isOldUnknownRoute } from "../../../shared/old-sentences.ts";
 
 export type JoinedMessage = Exclude<FromNode, { readonly kind: "hello" | "pong" | "goodbye" }>;
 
@@ -81,7 +80,7 @@ export class NodeConnection {
     const address = client.url;
     const { socket, transport } = await client
       .webSocket(`${labPath}?protocol=${labProtocol}`, nodeMessageBytesMax)
-      .catch((error: unknown) => Promise.reject(explained(error, address)));
+      .catch((error: unknown) => Promise.reject(explained(error)));
     const connection = new NodeConnection(address, socket, transport);
     const message = `The node at ${address} did not say hello within ${greetingMsMax / 1_000} s.`;
     const timer = setTimeout(() => connection.#end({ reason: "silent", message }), greetingMsMax);
@@ -255,13 +254,9 @@ export class NodeConnection {
 }
 
 /** 502 to 504 come from a node that is replaying its log or is busy, or from a proxy whose node is down. */
-function explained(error: unknown, address: string): unknown {
+function explained(error: unknown): unknown {
   if (!(error instanceof CallError)) return error;
   const { kind, status, message } = error;
-  if (status === 404 && isOldUnknownRoute(message)) {
-    const tooOld = `The node at ${address} is of a release that a lab cannot join: upgrade it to the lab's version.`;
-    return new LabError("refused", tooOld);
-  }
   const isPassing = ["unreachable", "broken", "timed_out"].includes(kind) || (status ?? 0) >= 502;
   return new LabError(isPassing ? "unreachable" : "refused", message);
 }

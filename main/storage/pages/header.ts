@@ -6,7 +6,7 @@
  *
  * Source: "Database File Format", sqlite.org/fileformat.html, §1.3.
  */
-import { applicationId, nodeFormatVersion, zonesFormatVersion } from "../node-database.ts";
+import { applicationId, firstFormatWithLog, nodeFormatVersion } from "../node-database.ts";
 
 export const headerBytes = 100;
 const magic = Buffer.from("SQLite format 3\0", "latin1");
@@ -53,10 +53,12 @@ export function reservedBytesOf(page: Buffer): number {
   return page.subarray(page.length - stated).every((byte) => byte === 0) ? stated : 0;
 }
 
-/** A number that differs from a known format in one bit above the third is damage, so no release may use it. */
+/** A higher number that differs from a known format in one bit is damage, so no release may use it: 7, 12, 13, 14, … */
 function isFormatFlipped(format: number): boolean {
-  const low = format & 7;
-  return low >= nodeFormatVersion && low <= zonesFormatVersion && isOneBit(format ^ low);
+  if (format <= nodeFormatVersion) return false;
+  for (let known = firstFormatWithLog; known <= nodeFormatVersion; known++)
+    if (isOneBit(format ^ known)) return true;
+  return false;
 }
 
 /** Names the first wrong field; null when there is none. `second` is the page after it. */

@@ -22,10 +22,10 @@ export interface RecoverOptions {
   /** Called when damage was found, before anything is changed. Throws when the disk may not be written to. */
   readonly assertWritable?: () => void;
   /**
-   * Called before the node goes on without some transactions, with all that is intact and with the rows that it keeps.
+   * Called before the node goes on without some transactions, with all that is intact.
    * Returns a sentence. When it throws, log and snapshots are unchanged.
    */
-  readonly beforeLoss?: (intact: Iterable<Copied>, kept: Tables) => string;
+  readonly beforeLoss?: (intact: Iterable<Copied>) => string;
   /** The damaged thing, as the beginning of a sentence. By default "The transaction log". */
   readonly what?: string;
 }

@@ -45,9 +45,6 @@ import { isCausedByFullDisk } from "../refused-access.ts";
 import { describeDamage, isLoss } from "./describe.ts";
 import { plural } from "../../../shared/text/phrases.ts";
 import { slicesOf } from "../steps.ts";
-import { markFor } from "../../../shared/node/tables/downgrade-mark.ts";
-import type { Schema } from "../../../shared/node/tables/schema.ts";
-import { beginMarked } from "../snapshots/marked.ts";
 
 /** Throws RecoveryError with nothing changed. */
 export function* settle(
@@ -77,11 +74,11 @@ function carryOut(
   const { source, snapshots, schema, now } = options;
   const lines = [...(source.keepCopy?.() ?? [])];
   const copied = damage.some(isLoss)
-    ? options.beforeLoss?.(intactTransactions(snapshots, base, scan), tables)
+    ? options.beforeLoss?.(intactTransactions(snapshots, base, scan))
     : undefined;
   lines.push(...setBrokenAside(snapshots, base.broken));
   const position = freePosition(base, scan, damage);
-  writeSnapshot(snapshots, schema, tables, {
+  writeSnapshot(snapshots, tables, {
     position,
     clock,
     at: at ?? now(),
@@ -216,13 +213,8 @@ export function freePosition({ newest }: Base, scan: LogScan, damage: readonly D
   return Math.max((newest?.position ?? -1) + 1, scan.first, scan.last, ...seen);
 }
 
-export function writeSnapshot(
-  snapshots: SnapshotStore,
-  schema: Schema,
-  tables: Tables,
-  head: SnapshotHead,
-): void {
-  const writer = beginMarked(snapshots, head, markFor(schema.downgradeMark, tables));
+export function writeSnapshot(snapshots: SnapshotStore, tables: Tables, head: SnapshotHead): void {
+  const writer = snapshots.begin(head);
   for (const rows of slicesOf(tables.rowsBeside([]), 1_000)) writer.add(rows);
   writer.finish();
 }

@@ -89,10 +89,10 @@ export class FramedWriter implements SnapshotWriter {
   readonly #encoder = new FrameEncoder();
   #state: "open" | "done" | "abandoned" = "open";
 
-  constructor(sink: FrameSink, owner: LogOwner, head: SnapshotHead, format?: number) {
+  constructor(sink: FrameSink, owner: LogOwner, head: SnapshotHead) {
     this.#sink = sink;
     this.#head = head;
-    this.#attempt(() => sink.write(this.#encoder.begin(owner, head, format)));
+    this.#attempt(() => sink.write(this.#encoder.begin(owner, head)));
   }
 
   get plainBytes(): number {

@@ -26,9 +26,8 @@ import { compress, decompress } from "../compression.ts";
 import type { LogOwner } from "../log/transaction-log.ts";
 import type { SnapshotHead } from "./snapshot-store.ts";
 
-export const snapshotFormatVersion = 1;
-/** The same format, for a backup of a node with a zone. Earlier releases would look for its keys on other nodes. */
-export const zonesSnapshotFormat = 2;
+/** Format 1 has the same frames, and differs only in the releases that refuse it. */
+export const snapshotFormatVersion = 2;
 const magic = Buffer.from("LCSNAP\r\n", "latin1");
 export const prefixBytes = 16;
 const frameHeadBytes = 20;
@@ -84,10 +83,10 @@ export class FrameEncoder {
   #waiting: string[] = [];
   #waitingLetters = 0;
 
-  begin(owner: LogOwner, head: SnapshotHead, format: number = snapshotFormatVersion): Buffer {
+  begin(owner: LogOwner, head: SnapshotHead): Buffer {
     const prefix = Buffer.alloc(prefixBytes);
     magic.copy(prefix);
-    prefix.writeUInt32LE(format, magic.length);
+    prefix.writeUInt32LE(snapshotFormatVersion, magic.length);
     prefix.writeUInt32LE(crc32(prefix.subarray(0, 12)), 12);
     this.#crc = crc32(prefix);
     const { position, clock, at, versions, index, replacesLog } = head;
@@ -180,8 +179,8 @@ export function readHead(read: ReadBytes): DecodedHead {
   if (crc32(prefix.subarray(0, 12)) !== prefix.readUInt32LE(12))
     throw damaged(8, "the checksum of its head does not fit");
   const version = prefix.readUInt32LE(8);
-  if (version > zonesSnapshotFormat) {
-    const upTo = `this Lightcone reads up to ${zonesSnapshotFormat}`;
+  if (version > snapshotFormatVersion) {
+    const upTo = `this Lightcone reads up to ${snapshotFormatVersion}`;
     throw new FrameError("newer_format", 8, `has format ${version} and ${upTo}`);
   }
   const frame = readFrame(read, prefixBytes, crc32(prefix));

@@ -33,8 +33,6 @@ import {
   type SnapshotWriter,
 } from "./snapshot-store.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
-import { type DowngradeMark, markFor } from "../../../shared/node/tables/downgrade-mark.ts";
-import { beginMarked } from "./marked.ts";
 
 export interface SnapshotterOptions {
   /** The tables must match the log whenever `committed` or `take` is called. */
@@ -43,7 +41,6 @@ export interface SnapshotterOptions {
   readonly snapshots: SnapshotStore;
   /** Versions of the rows in the tables. */
   readonly versions: SchemaVersions;
-  readonly downgradeMark?: DowngradeMark | undefined;
   /** The node's vector clock; `now` is its wall clock. */
   readonly clock: () => VectorClock;
   readonly now: () => TimeMs;
@@ -205,7 +202,7 @@ export class Snapshotter {
     const position = log.last;
     try {
       const head = { position, clock: clock(), at: now(), versions, index: picture.index };
-      const writer = beginMarked(snapshots, head, markFor(this.#options.downgradeMark, tables));
+      const writer = snapshots.begin(head);
       this.#running = { position, writer, picture, logBytes: log.bytes, rows: 0, done, resolve, reject };
       this.#seenBytes = log.bytes;
       this.#goOn();

@@ -75,8 +75,6 @@ export const statusOf = {
   compare_failed: 412,
   /** No replica in reach has a write that the session or context names. Try again. */
   not_yet: 503,
-  /** The causal session is too large for a coordinator of an earlier version. */
-  session_too_large: 400,
   /** The value cannot be used, for example by the key's conflict strategy. */
   bad_value: 400,
   /** The node has too many connections or requests in flight, or its request queue is full. Try again later. */

@@ -10,11 +10,11 @@ import type { Introduction } from "./handshake.ts";
 /** Well above the time that a handshake may take, by which the measurement can be wrong. */
 const skewMsMax = 10_000;
 
-/** Null when the clocks agree, or when the peer is of a release that does not tell its time. */
+/** Null when the clocks agree. */
 export function describeSkew(self: string, { node, time }: Introduction, now: number): string | null {
-  const ms = Math.abs((time ?? now) - now);
+  const ms = Math.abs(time - now);
   if (ms <= skewMsMax) return null;
-  const how = `${roughly(ms / 1_000)} ${time! > now ? "ahead of" : "behind"}`;
+  const how = `${roughly(ms / 1_000)} ${time > now ? "ahead of" : "behind"}`;
   return `The clock of ${node} is ${how} that of ${self}, so last-write-wins may keep the older write: set both clocks by NTP.`;
 }
 

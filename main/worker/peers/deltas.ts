@@ -2,7 +2,7 @@
  * Deltas between peers: a message may leave out what an earlier one on its connection has carried. The receiver makes it
  * whole again, so no core sees a delta. A connection loses and reorders nothing, and each new one begins without a past.
  *
- * A node names its format in the handshake, and gets deltas only from peers with the same. Earlier releases name none.
+ * A node names its format in the handshake, and gets deltas only from peers with the same.
  */
 import type { Envelope, Tagged } from "../../../shared/node/types.ts";
 

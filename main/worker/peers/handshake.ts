@@ -20,13 +20,12 @@ import { isNodeId, type NodeId } from "../../../shared/ids.ts";
 import { type Agreement, agreement, disagreement } from "../../../shared/node/agreement.ts";
 import type { CompactForms } from "./compact/envelopes.ts";
 import type { MessageDeltas } from "./deltas.ts";
-import { oldRefusalKind } from "../../../shared/old-sentences.ts";
 
 /**
  * Nodes with another version are refused in the handshake, so raising it rules out an upgrade node by node. A new kind
  * of message can do without that if it only goes to nodes that have announced it.
  */
-export const protocolVersion = 3;
+export const protocolVersion = 4;
 
 /** The token of the HTTP upgrade that opens a peer connection. */
 export const peerUpgrade = "lightcone";
@@ -66,14 +65,12 @@ const versioned = z.object({ protocol: z.number().int() });
 const introduction = z.object({
   protocol: z.literal(protocolVersion),
   nonce,
-  /** How many forms of compact messages the node can read. Not `forms`: earlier releases mean another encoding by that. */
-  jsonForms: z.number().int().default(0),
+  /** How many forms of compact messages the node can read. */
+  jsonForms: z.number().int(),
   /** The format of the deltas that the node can read (./deltas); 0 for none. */
-  deltas: z.number().int().default(0),
-  /** Whether the node confirms what it receives (./incoming). Earlier releases do not. */
-  confirms: z.boolean().default(false),
-  /** The node's wall clock, in milliseconds (./clock-skew). Earlier releases do not send it. */
-  time: z.number().optional(),
+  deltas: z.number().int(),
+  /** The node's wall clock, in milliseconds (./clock-skew). */
+  time: z.number(),
   ...identity,
 });
 const proof = z.object({ proof: z.string().regex(/^[0-9a-f]{64}$/) });
@@ -115,7 +112,6 @@ export function introduce(me: Identity): Introduction {
     nonce: randomBytes(32).toString("hex"),
     jsonForms: forms?.kinds.length ?? 0,
     deltas: deltas?.format ?? 0,
-    confirms: true,
     time: Date.now(),
     node,
     address,
@@ -138,7 +134,7 @@ export function readIntroduction(frame: unknown, me: Identity): Introduction {
   if (!version.success) throw new HandshakeError("it does not speak the protocol of Lightcone nodes");
   if (version.data.protocol !== protocolVersion) {
     throw new HandshakeError(
-      `protocol version ${version.data.protocol} does not match version ${protocolVersion} of ${me.node}; run the same Lightcone on both`,
+      `protocol version ${version.data.protocol} does not match version ${protocolVersion} of ${me.node}: stop all nodes, upgrade them to the same Lightcone, and start them again`,
     );
   }
   const parsed = introduction.safeParse(frame);
@@ -149,17 +145,11 @@ export function readIntroduction(frame: unknown, me: Identity): Introduction {
       `${other.node} belongs to cluster "${other.cluster}" and ${me.node} to cluster "${me.cluster}"; start both with the same --cluster`,
     );
   }
-  // Earlier releases name no kind and no modules: they are stores without modules of users.
-  const theirs = {
-    node: other.node,
-    agreement: { "--kind": "store", "--module": "none", ...other.agreement },
-  };
-  const differs = other.node === me.node ? null : disagreement(theirs, me, me.differences);
+  const differs = other.node === me.node ? null : disagreement(other, me, me.differences);
   if (differs !== null) throw new HandshakeError(differs);
   if (other.node === me.node) {
     if (other.instance === me.instance)
       throw new HandshakeError("this node reached itself", false, other.instance, "myself");
-    // Releases up to 0.9.0 recognise this refusal by its words.
     const reason = `it calls itself ${me.node}, and so does this node`;
     throw new HandshakeError(reason, false, other.instance, "same-name");
   }
@@ -194,7 +184,7 @@ export function checkProof(frame: unknown, expected: { readonly proof: string })
 function throwIfRefused(frame: unknown): void {
   const parsed = refusal.safeParse(frame);
   if (!parsed.success) return;
-  const { refused, instance, kind = oldRefusalKind(refused) } = parsed.data;
+  const { refused, instance, kind } = parsed.data;
   throw new HandshakeError(refused, true, instance, kind);
 }
 

@@ -3,8 +3,8 @@
  * from the node that proved its name are accepted.
  *
  * Whatever arrives is confirmed within a second, by one byte, so that the dialer can tell a connection that leads
- * nowhere any more (./outgoing). Dialers of earlier releases ignore these bytes. A connection that waits for
- * the intake (./intake) goes on confirming, because its node is only slow.
+ * nowhere any more (./outgoing). A connection that waits for the intake (./intake) goes on confirming,
+ * because its node is only slow.
  */
 import { Socket } from "node:net";
 import type { Duplex } from "node:stream";

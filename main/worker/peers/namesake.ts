@@ -21,12 +21,9 @@ const timeDigits = 12;
 export const newInstance = (now: TimeMs) =>
   `${Math.floor(now).toString(16).padStart(timeDigits, "0")}-${randomBytes(8).toString("hex")}`;
 
-/**
- * Whether the process that answered was started before `mine`. Earlier releases do not say when; they count as older.
- */
-export function isOlder({ instance }: HandshakeError, mine: string): boolean {
-  return instance === undefined || instance[timeDigits] !== "-" || instance < mine;
-}
+/** Whether the process that answered was started before `mine`. */
+export const isOlder = ({ instance }: HandshakeError, mine: string): boolean =>
+  instance !== undefined && instance < mine;
 
 /**
  * Called at a start, before the node serves. Rejects with NamesakeError when a process of this name answers at the

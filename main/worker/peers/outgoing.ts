@@ -150,7 +150,7 @@ export class Outgoing {
     // TLS reports every write as done only later, and without "drain".
     this.#socket.write(bytes, this.#owner.tls && this.#afterWrite());
     if (this.#socket.writableLength === 0) this.#unflushed.clear();
-    if (this.#unconfirmed === undefined && this.#peer?.confirms && !this.#owner.isPatient)
+    if (this.#unconfirmed === undefined && this.#peer !== null && !this.#owner.isPatient)
       this.#awaitConfirmation(this.#socket);
   }
 

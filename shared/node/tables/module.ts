@@ -16,7 +16,7 @@ import type { z } from "zod";
 import { strictObject } from "zod";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Mutation, Row } from "./types.ts";
-import type { DowngradeMark } from "./downgrade-mark.ts";
+import type { RowName } from "./downgrade-mark.ts";
 
 /** How a query reads the tables of its module. */
 export interface TableReader {
@@ -74,7 +74,7 @@ export interface ModuleOrigin {
 /** @internal How the log holds a module's long rows; see ./deltas. */
 interface RowDeltas {
   /**
-   * The version that a log records before its first delta, so that earlier releases refuse it. It means the module's own
+   * The version that a log records before its first delta. It means the module's own
    * version with deltas, so no later shape of the rows may have this number.
    */
   readonly version: number;
@@ -105,8 +105,8 @@ export interface Module {
   readonly closed?: string;
   /** @internal Only a built-in module may have them. */
   readonly deltas?: RowDeltas;
-  /** @internal Only one built-in module may have it. Its version must be that of `deltas`. */
-  readonly downgradeMark?: DowngradeMark;
+  /** @internal Only one built-in module may have it. */
+  readonly downgradeMark?: RowName;
   /** @internal Only a user's module has it. */
   readonly origin?: ModuleOrigin;
   /**

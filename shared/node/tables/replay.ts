@@ -84,7 +84,7 @@ export class Replay {
   }
 
   #put(written: Mutation, read: readonly Mutation[]): void {
-    if (isSameRow(written, this.#schema.downgradeMark?.row)) return;
+    if (isSameRow(written, this.#schema.downgradeMark)) return;
     if (read.length !== 1 || read[0] !== written) this.counts.migrated += 1;
     for (const mutation of read) this.#load(this.#whole(mutation));
   }

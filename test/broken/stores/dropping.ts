@@ -1,4 +1,4 @@
-/** What guards the data that a node drops: the owners of a cleanup, the downgrade mark, and the copy of a quarantine. */
+/** What guards the data that a node drops: the owners of a cleanup, and the copy of a quarantine. */
 import type { BrokenStore } from "./types.ts";
 
 const storage = (file: string, find: string, put = "") => [{ file: `main/storage/${file}.ts`, find, put }];
@@ -6,7 +6,6 @@ const core = (file: string, find: string, put = "") => [
   { file: `shared/kinds/store/replication/${file}.ts`, find, put },
 ];
 const cleanup = "test/shared/kinds/store/replica/cleanup.test.ts";
-const mark = "test/main/storage/downgrade-mark.test.ts";
 const copy = "test/main/storage/quarantine-copy.test.ts";
 
 export const droppingStores: readonly BrokenStore[] = [
@@ -23,27 +22,6 @@ export const droppingStores: readonly BrokenStore[] = [
     edits: core("cleanup/extra-copies", 'op === "repair"', "false"),
     foundBy: cleanup,
     breaks: "drops the copies of a read",
-  },
-  {
-    name: "cleanup-without-mark",
-    rule: "The log is marked before a cleanup",
-    edits: storage("node-store", "causesMark(downgradeMark, each)", "false"),
-    foundBy: mark,
-    breaks: "marks the log",
-  },
-  {
-    name: "mark-without-row",
-    rule: "A snapshot without keys is marked too",
-    edits: storage("snapshots/marked", "writer.add([mark.row]);"),
-    foundBy: mark,
-    breaks: "marks a snapshot",
-  },
-  {
-    name: "start-without-mark",
-    rule: "A start marks what an earlier release cleaned up",
-    edits: storage("node-store", "this.#markAgainstDowngrade();"),
-    foundBy: mark,
-    breaks: "marks at its start",
   },
   {
     name: "quarantine-copy-unflushed",

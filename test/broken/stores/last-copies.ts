@@ -88,24 +88,6 @@ export const lastCopyStores: readonly BrokenStore[] = [
     ...inSweep("power cut"),
   },
   {
-    name: "silence-means-no-purge",
-    rule: "A purge is assumed if no peer can report one",
-    edits: [{ file: `${rebalance}/witnesses.ts`, find: "if (this.isPurgeAssumed)", put: "if (false)" }],
-    ...inRestored("assumes a missed purge"),
-  },
-  {
-    name: "silence-means-a-purge",
-    rule: "A silent peer of 0.9.0 has not purged",
-    edits: [
-      {
-        file: `${rebalance}/witnesses.ts`,
-        find: '"reportsPurges", true);\n    else',
-        put: '"reportsPurges", acknowledged !== 0);\n    else',
-      },
-    ],
-    ...inRestored("assumes no purge"),
-  },
-  {
     name: "rollback-purges-unnoticed",
     rule: "A purge by 0.8.0 changes the checksum",
     edits: [
@@ -149,17 +131,11 @@ export const lastCopyStores: readonly BrokenStore[] = [
   },
   {
     name: "format-is-not-raised",
-    rule: "Earlier releases refuse a directory whose node has not asked its peers",
+    rule: "Earlier releases refuse a directory that this one has opened",
     edits: [
-      { file: "main/storage/node-memory.ts", find: "refill?.mustAskPeers(kept) === true", put: "false" },
+      { file: "main/storage/node-memory.ts", find: "raiseFormat(sql);\n  const found", put: "const found" },
     ],
-    ...inMarks("has a higher format"),
-  },
-  {
-    name: "format-is-not-lowered",
-    rule: "A rollback is possible once it has",
-    edits: [{ file: marks, find: "this.#neededFormat() < this.#format", put: "false" }],
-    ...inMarks("has a higher format"),
+    ...inMarks("raises format"),
   },
   {
     name: "copy-lacks-the-snapshot",

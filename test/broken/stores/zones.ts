@@ -1,4 +1,4 @@
-/** What a start, a cleanup and a backup do about zones, where no scenario can show it. */
+/** What a start and a cleanup do about zones, where no scenario can show it. */
 import type { BrokenStore } from "./types.ts";
 
 const foundBy = "test/shared/kinds/store/replication/rebalance/zone-changes.test.ts";
@@ -9,20 +9,6 @@ const formerZones = {
 };
 
 export const zoneStores: readonly BrokenStore[] = [
-  {
-    name: "zones-leave-no-mark",
-    rule: "earlier releases refuse a directory with zones",
-    edits: [{ file: "main/storage/start-marks.ts", find: "hasZones?.(tables) === true", put: "false" }],
-    foundBy: "test/main/storage/start-marks.test.ts",
-    breaks: "has a format of its own",
-  },
-  {
-    name: "backup-with-zones-leaves-no-mark",
-    rule: "earlier releases refuse a backup with zones",
-    edits: [{ file: "main/kinds/store/cli/snapshot.ts", find: "dependsOnZones(tables)", put: "false" }],
-    foundBy: "test/main/kinds/store/cli/snapshot.test.ts",
-    breaks: "exports a node with a zone",
-  },
   {
     name: "empty-disk-takes-any-zone",
     rule: "a member on an empty disk is refused in another zone",

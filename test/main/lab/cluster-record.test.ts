@@ -47,17 +47,13 @@ it("a record that names a kind is never taken for one of the store", () => {
   expect(read(2, { ...settings, kind: "register" })).toMatch(/is damaged/);
 });
 
-it("a record of 0.9.0 is written again as it was, and gets format 7 only with zones", () => {
+it("a record of 0.9.0 is written again as it was, in the newest format", () => {
   const path = join(temporaryDir(), "cluster.json");
   const old = readFileSync(join(import.meta.dirname, "old/cluster-0.9.0.json"), "utf8");
   writeFileSync(path, old);
   const record = readRecord(dirname(path)) as ClusterRecord;
-  const written = (more: object): unknown => {
-    writeRecord(dirname(path), { ...record, settings: { ...record.settings, ...more } });
-    return JSON.parse(readFileSync(path, "utf8"));
-  };
-  expect(written({})).toEqual(JSON.parse(old));
-  expect(written({ zones: ["eu-a"] })).toHaveProperty("format", 7);
+  writeRecord(dirname(path), record);
+  expect(JSON.parse(readFileSync(path, "utf8"))).toEqual({ ...JSON.parse(old), format: 7 });
 });
 
 it("a record of a later format is refused", () => {

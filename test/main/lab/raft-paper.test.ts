@@ -1,6 +1,4 @@
 /** Raft with manual elections on real processes. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect, it } from "vitest";
 import { Instructor } from "../../shared/lab/hand/instructor.ts";
 import { paperCluster, raftDemonstrations } from "../../shared/lab/hand/raft-demonstrations.ts";
@@ -20,8 +18,6 @@ it("resumes without a leader, until an election is started", async () => {
   expect(await lab.call("raft.leader", {})).toEqual({ leader: { node: "node-1", term: 1 } });
   await lab.call("data.put", { node: "node-1", key: "x", value: "v1" });
   const { name } = (await lab.state()).cluster;
-  const record = readFileSync(join(lab.dataDir, "nodes", name, "cluster.json"), "utf8");
-  expect(JSON.parse(record)).toMatchObject({ format: 6 });
   await lab.call("cluster.new", { nodes: 1, load: 0 });
   await lab.call("cluster.resume", { cluster: name });
   await expect(lab.call("data.get", { node: "node-2", key: "x" })).rejects.toThrow('"Start an election"');

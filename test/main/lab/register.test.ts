@@ -1,6 +1,4 @@
 /** A kind of node other than the store, as real processes in the lab. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { HandEvents } from "../../../shared/formats/saved-scenario/hand-events.ts";
 import { savedScenario } from "../../../shared/formats/saved-scenario/saved-scenario.ts";
@@ -103,13 +101,7 @@ it("a register on the small side of a partition refuses writes, and its cluster 
   const settings = { writeBack: false, requestTimeout: 1_000 };
   const first = await RunningLab.start({ nodes: 1 });
   onTestFinished(() => first.close());
-  const formatOf = async () => {
-    const path = join(first.dataDir, "nodes", (await first.state()).cluster.name, "cluster.json");
-    return (JSON.parse(readFileSync(path, "utf8")) as { format: number }).format;
-  };
-  expect(await formatOf()).toBe(1);
   await first.call("cluster.new", { nodes: 3, kind: "register", settings });
-  expect(await formatOf()).toBe(2);
   await first.call("partition.make", { kind: "isolate", node: "node-3" });
   await eventually(() => first.call("data.put", { node: "node-1", key: "a", value: "1" }));
   await expect(first.call("data.put", { node: "node-3", key: "a", value: "2" })).rejects.toMatchObject({

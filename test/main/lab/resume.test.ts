@@ -88,13 +88,13 @@ describe("a cluster of an earlier lab", () => {
       const first = await RunningLab.start({ dataDir, nodes: 1, autoCleanup });
       const record = join(dataDir, "nodes", (await first.state()).cluster.name, "cluster.json");
       await first.lab.close();
-      expect(JSON.parse(readFileSync(record, "utf8"))).toMatchObject({ format });
+      writeFileSync(record, JSON.stringify({ ...JSON.parse(readFileSync(record, "utf8")), format }));
 
       const second = await RunningLab.start({ dataDir, resume: true, autoCleanup: !autoCleanup });
       onTestFinished(() => second.lab.close());
       const { detail } = (await second.acts("cluster"))[0]!;
       expect(JSON.stringify(detail).includes('"autoCleanup":true')).toBe(autoCleanup);
-      expect(JSON.parse(readFileSync(record, "utf8"))).toMatchObject({ format });
+      expect(JSON.parse(readFileSync(record, "utf8"))).toMatchObject({ format: 7 });
     },
   );
 

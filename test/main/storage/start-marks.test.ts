@@ -2,13 +2,12 @@
 import { cpSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import Database from "better-sqlite3";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { disposable } from "../../../main/files/with-file.ts";
 import { readLog } from "../../../main/kinds/store/library/log.ts";
-import { storeLayout } from "../../../main/kinds/store/storage/layout.ts";
 import { openNodeDatabaseForReading } from "../../../main/storage/node-database.ts";
 import { NodeStore, type NodeStoreOptions } from "../../../main/storage/node-store.ts";
-import { asNodeId } from "../../../shared/ids.ts";
 import { entry } from "./entries.ts";
 import { batchOf, restoredOf, storeOptions, withSeed } from "./store-options.ts";
 
@@ -30,9 +29,11 @@ const formatOf = (dir: string) => {
   return database.pragma("user_version", { simple: true });
 };
 
-const layoutWith = (zone?: string) => ({
-  hasZones: storeLayout(asNodeId("A"), [], undefined, zone).hasZones,
-});
+function setFormat(dir: string, format: number): void {
+  const database = new Database(join(dir, "node.db"));
+  database.pragma(`user_version = ${format}`);
+  database.close();
+}
 
 const put = (store: NodeStore, key: string) =>
   store.commit(batchOf({ kind: "entry", entry: entry(store.tables.index + 1, key, `value of ${key}`) }));
@@ -65,23 +66,33 @@ describe.each(["sqlite", "file"] as const)("with stores of kind %s", (kind) => {
     return dir;
   }
 
-  it("has a format of its own from before the first write with a zone, until no row depends on zones", () => {
-    const [dir, settings] = [folder(), { n: 3, virtualNodes: 150, w: 2 }];
-    {
-      using store = disposable(open(dir, layoutWith("eu-a")));
-      store.beginLife(1);
-      expect(formatOf(killed(dir))).toBe(6);
-      store.commit(batchOf({ kind: "ring", settings: { ...settings, zone: "eu-a" } }));
-    }
-    const store = open(dir, layoutWith());
-    store.beginLife(2);
+  it.each([4, 5])("raises format %i when it opens, and keeps the rows", (format) => {
+    const dir = folder();
+    const store = open(dir);
+    put(store, "a");
+    store.close();
+    expect(formatOf(dir)).toBe(6);
+    setFormat(dir, format);
+    expect(open(dir).tables.size("kv", "keys")).toBe(1);
     expect(formatOf(killed(dir))).toBe(6);
-    const limit = { nodes: [], n: 3, virtualNodes: 150, zones: { [asNodeId("A")]: "eu-a" } };
-    store.commit(batchOf({ kind: "actors", names: [{ name: asNodeId("A"), limit }] }));
-    store.commit(batchOf({ kind: "ring", settings }));
+  });
+
+  it("takes a flipped bit of the format for damage, and not for a newer format", () => {
+    const dir = folder();
+    const store = open(dir);
+    put(store, "a");
+    store.close();
+    setFormat(dir, 7);
+    expect(() => open(dir, { recovery: "strict" })).toThrow("wrong format number");
+    expect(open(dir, { recovery: "salvage" }).tables.size("kv", "keys")).toBe(1);
     expect(formatOf(killed(dir))).toBe(6);
-    store.commit(batchOf({ kind: "actors", names: null }));
-    expect(formatOf(killed(dir))).toBe(4);
+  });
+
+  it("keeps its format when the start is refused", async () => {
+    const dir = await damaged();
+    setFormat(dir, 4);
+    expect(() => open(dir, { recovery: "strict" })).toThrow("--recovery=strict refuses");
+    expect(formatOf(dir)).toBe(4);
   });
 
   it("is marked as unflushed from before the first write until the final flush", () => {
@@ -116,19 +127,6 @@ describe.each(["sqlite", "file"] as const)("with stores of kind %s", (kind) => {
   });
 
   describe.each(["rebuild", "truncate", "salvage"] as const)("after %s", (recovery) => {
-    it("has a higher format until the node has asked its peers", async () => {
-      const dir = await damaged();
-      open(dir, { recovery }).close();
-      expect(formatOf(dir)).toBe(5);
-      const store = open(dir);
-      store.beginLife(1);
-      put(store, "new");
-      expect(formatOf(dir)).toBe(5);
-      const released = (restoredOf(store).held ?? []).map(({ id }) => ({ kind: "released", id }) as const);
-      store.commit(batchOf({ kind: "refill", mark: undefined }, ...released));
-      expect(formatOf(dir)).toBe(4);
-    });
-
     it("has set all intact rows aside, also those of the snapshot", async () => {
       const dir = await damaged();
       const [copy] = /(?<=intact rows is in )[^:]+/.exec(open(dir, { recovery }).lines.join())!;

@@ -151,7 +151,7 @@ describe.each(formats)("a file of format %i", (format) => {
     expect(tables).not.toContain("kv");
     expect(tables).not.toContain("log");
     expect(tables).not.toContain("hints");
-    expect(database.pragma("user_version", { simple: true })).toBe(4);
+    expect(database.pragma("user_version", { simple: true })).toBe(6);
     database.close();
   });
 

@@ -13,7 +13,6 @@ import { setupOf } from "../../../main/kinds/workers.ts";
 import { OptionsError } from "../../../main/worker/options.ts";
 import { eventually, freePort, TestCluster } from "./cluster.ts";
 import { alone } from "./storing.ts";
-import { introduce, readIntroduction } from "../../../main/worker/peers/handshake.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import { snapshotCommand } from "../../../main/kinds/store/cli/snapshot.ts";
 
@@ -120,12 +119,4 @@ it.each([
   ]);
   expect((await a.put("x", "1")).status).toBeGreaterThanOrEqual(503);
   await eventually("both to say why", () => a.stderr.includes(sentence) && b.stderr.includes(sentence));
-});
-
-it("a node of an earlier release, which names no kind, counts as a store", () => {
-  const earlier = introduce({ node: asNodeId("B"), address: "B:1", cluster: "c", instance: "b" });
-  const me = { node: asNodeId("A"), address: "A:1", cluster: "c", instance: "a" };
-  const readAs = (kind: string) => () => readIntroduction(earlier, { ...me, agreement: { "--kind": kind } });
-  expect(readAs("register")).toThrow("B runs with --kind=store and A with --kind=register");
-  expect(readAs("store")).not.toThrow();
 });

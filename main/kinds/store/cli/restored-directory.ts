@@ -32,14 +32,10 @@ import { makeDirectory } from "../../../storage/make-directory.ts";
 import { setAsideDirectory, setAsideFolder } from "../../../storage/set-aside.ts";
 import { restoringFolder } from "../../../storage/unfinished-restore.ts";
 import { writeKinds } from "../../../storage/node-kinds.ts";
-import { markUnconfirmed } from "../../../storage/start-marks.ts";
 import { NodeMeta } from "../../../storage/node-meta.ts";
 import type { SnapshotHead, SnapshotInfo } from "../../../storage/snapshots/snapshot-store.ts";
 import { openSnapshotFile, ownerIn, writeRows } from "../../../cli/storage/snapshot-file.ts";
 import { openStores } from "./stopped-node.ts";
-import { kv } from "../../../../shared/kinds/store/tables/modules/core.ts";
-import type { DowngradeMark } from "../../../../shared/node/tables/downgrade-mark.ts";
-import { beginMarked, missingMark } from "../../../storage/snapshots/marked.ts";
 
 /** How far each of the node's own numbers is raised. */
 const skipped = 1_000_000;
@@ -90,9 +86,8 @@ export function restore(options: RestoreOptions, formerOwner: LogOwner | null): 
   try {
     const foreign = quarantineForeignFolder(dataDir);
     const info = make(dataDir, (dir) => {
-      const mark = missingMark(kv.downgradeMark, head, source.rows());
       writeClockFile(dir, owner.node, head.clock);
-      return write(dir, owner, head, rows, mark, goesBack);
+      return write(dir, owner, head, rows);
     });
     return {
       owner,
@@ -219,14 +214,7 @@ function* restoredRows(
 }
 
 /** Writes into the database, the usual place; a start with other kinds of store moves the data. */
-function write(
-  dataDir: string,
-  owner: LogOwner,
-  head: SnapshotHead,
-  rows: Iterable<Mutation>,
-  mark: DowngradeMark | undefined,
-  goesBack: boolean,
-): SnapshotInfo {
+function write(dataDir: string, owner: LogOwner, head: SnapshotHead, rows: Iterable<Mutation>): SnapshotInfo {
   using stores = disposable(openStores(dataDir, owner));
   const { database } = stores.sql;
   const clocks = new SqliteClockStore(database);
@@ -235,9 +223,8 @@ function write(
   stores.sql.transact(true, () => {
     writeKinds(new NodeMeta(database), { log: "sqlite", base: "sqlite" });
     clocks.save(owner.node, head.clock);
-    markUnconfirmed(database, goesBack);
   });
-  return writeRows(beginMarked(stores.snapshots, head, mark), rows);
+  return writeRows(stores.snapshots.begin(head), rows);
 }
 
 /** Writes the clock as a file too, for a node that keeps it there: without it, the node would count from zero. */

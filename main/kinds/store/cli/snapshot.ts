@@ -9,7 +9,7 @@ import { NodeClient } from "../../../http/node-client.ts";
 import { loadModules } from "../modules.ts";
 import { isDirectoryInUse } from "../../../storage/directory-lock.ts";
 import { recover } from "../../../storage/recovery/recover.ts";
-import type { SnapshotHead, SnapshotInfo } from "../../../storage/snapshots/snapshot-store.ts";
+import type { SnapshotInfo } from "../../../storage/snapshots/snapshot-store.ts";
 import { print } from "../../../terminal/print.ts";
 import { typedPaths } from "../../../cli/arguments.ts";
 import { snapshotFileWriter, writeRows } from "../../../cli/storage/snapshot-file.ts";
@@ -17,11 +17,6 @@ import { sizeText } from "../../../cli/storage/report-lines.ts";
 import { openStopped, type StoppedNode } from "./stopped-node.ts";
 import { targetAt, TargetError } from "../../../cli/storage/target.ts";
 import { databasePath, removeDatabase } from "../../../storage/node-database.ts";
-import { kv } from "../../../../shared/kinds/store/tables/modules/core.ts";
-import { markFor } from "../../../../shared/node/tables/downgrade-mark.ts";
-import { dependsOnZones } from "../../../../shared/kinds/store/replica/durable.ts";
-import { snapshotFormatVersion, zonesSnapshotFormat } from "../../../storage/snapshots/frames.ts";
-import { beginMarked, missingMark } from "../../../storage/snapshots/marked.ts";
 
 interface SnapshotFlags extends CredentialFlags {
   readonly out?: string;
@@ -96,7 +91,7 @@ function taken({ owner, snapshots }: StoppedNode, recovered: ReturnType<typeof r
   const there = snapshots.list().find((info) => info.position === position);
   if (there !== undefined) return [`The newest snapshot already covers the whole log: ${describe(there)}.`];
   const head = { position, clock, at: Date.now(), versions, index: tables.index };
-  const writer = beginMarked(snapshots, head, markFor(kv.downgradeMark, tables));
+  const writer = snapshots.begin(head);
   return [`Snapshot of ${owner.node}: ${describe(writeRows(writer, tables.rowsBeside([])))}.`];
 }
 
@@ -105,19 +100,13 @@ const describe = ({ name, rows, bytes, position }: SnapshotInfo) =>
 
 function exported(
   { owner, snapshots }: StoppedNode,
-  { position, tables }: ReturnType<typeof recover>,
+  { position }: ReturnType<typeof recover>,
   out: string,
 ): string {
   const snapshot = snapshots.open(position);
   const { clock, at, versions, index } = snapshot.info;
-  const mark = missingMark(kv.downgradeMark, snapshot.info, snapshot.rows());
-  // The file leaves node.db behind, whose format keeps earlier releases away from a node with a zone.
-  const format = dependsOnZones(tables) ? zonesSnapshotFormat : snapshotFormatVersion;
-  const file = { begin: (head: SnapshotHead) => snapshotFileWriter(out, owner, head, format) };
-  const { bytes } = writeRows(
-    beginMarked(file, { position, clock, at, versions, index }, mark),
-    snapshot.rows(),
-  );
+  const writer = snapshotFileWriter(out, owner, { position, clock, at, versions, index });
+  const { bytes } = writeRows(writer, snapshot.rows());
   return `Written to ${out}, ${sizeText(bytes)}.`;
 }
 

@@ -10,9 +10,9 @@ import { segmentPlaces } from "../../../storage/log/file-scan.ts";
 import type { LogOwner } from "../../../storage/log/transaction-log.ts";
 import {
   databasePath,
+  firstFormatWithLog,
   nodeFormatVersion,
   openNodeDatabase,
-  zonesFormatVersion,
 } from "../../../storage/node-database.ts";
 import { foundKinds, readKinds, type Stores, storesOf } from "../../../storage/node-kinds.ts";
 import { NodeMeta } from "../../../storage/node-meta.ts";
@@ -63,7 +63,7 @@ function assertStoreFormat(dataDir: string): void {
     throw new Error(
       `${dataDir} belongs to a node of kind ${kind}, which can take a snapshot only while it runs: name its address with --url.`,
     );
-  if (format >= nodeFormatVersion && format <= zonesFormatVersion) return;
+  if (format >= firstFormatWithLog && format <= nodeFormatVersion) return;
   throw new Error(
     `${databasePath(dataDir)} has format ${String(format)}, an old one: start its node once with this Lightcone.`,
   );

@@ -3,7 +3,6 @@ import type { NodeId } from "../../../../shared/ids.ts";
 import { Schema } from "../../../../shared/node/tables/schema.ts";
 import type { Claim } from "../../../../shared/kinds/store/membership/types.ts";
 import {
-  dependsOnZones,
   keptOnRebuild,
   lastPurgeIn,
   markOfLoss,
@@ -21,14 +20,12 @@ export function storeLayout(
   node: NodeId,
   seeds: readonly string[],
   modules = builtInModules,
-  zone?: string,
 ): Required<Omit<DataLayout, "rowBytes">> {
   const schema = new Schema(modules);
   return {
     kind: "store",
     schema,
     refill: storeRefill(node, seeds),
-    hasZones: (tables) => zone !== undefined || dependsOnZones(tables),
     quarantine: storeQuarantine,
     upgrade: upgrader(node, schema.versions),
   };

@@ -44,7 +44,7 @@ async function open(options: StoreOptions, callbacks: NodeCallbacks): Promise<Ad
   const merges = await Merges.open(options.merges).catch((error: unknown) => {
     throw error instanceof MergeFileError ? new OptionsError(error.message) : error;
   });
-  const layout = storeLayout(asNodeId(options.nodeId), gossip ? seeds : [], modules, options.zone);
+  const layout = storeLayout(asNodeId(options.nodeId), gossip ? seeds : [], modules);
   const bytesMax = dataBytesMax(heapBytesMax());
   const settings: StoreSettings = {
     isClusterExisting: options.existingCluster,

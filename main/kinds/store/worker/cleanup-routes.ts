@@ -10,7 +10,7 @@ export interface CleanupView {
   readonly node_id: NodeId;
   readonly status: CleanupProgress["status"];
   readonly keys_awaiting_cleanup: number;
-  /** The keys that it does not own, but that a cleanup leaves. Nodes of 0.8.0 do not count them. */
+  /** The keys that it does not own, but that a cleanup leaves. */
   readonly extra_copies?: number;
   /** Since the node's start. */
   readonly keys_cleaned_up: number;

@@ -6,7 +6,6 @@
  */
 import { formatDot, liveVersions } from "../../../../shared/clock/dotted.ts";
 import type { Key, RequestId } from "../../../../shared/ids.ts";
-import { isCut } from "../../../../shared/kinds/store/replication/session.ts";
 import type { OperationError, OperationResult } from "../../../../shared/kinds/store/replication/types.ts";
 import { writtenDot } from "../../../../shared/kinds/store/replication/written.ts";
 import { errorBody, type Responder, sendJson, statusOf } from "../../../worker/http/http.ts";
@@ -34,14 +33,12 @@ export function sendResult(
   { values, mergeError }: Shown,
   request: RequestId,
 ): void {
-  const { op, key, state, replicas, raft } = result;
+  const { op, key, state, replicas, raft, isSessionCut } = result;
   const session = result.session === undefined ? undefined : tokens.ofSession(result.session);
   const sealed = tokens.ofContext(state.context);
   const fits = sealed.length + (session?.length ?? 0) <= sealedCharsMax;
   const headers = fits ? ["X-Lightcone-Context", sealed] : [];
   if (session !== undefined) headers.push("X-Lightcone-Session", session);
-  // A coordinator of an earlier version passes the mark on, but does not know it.
-  const isSessionCut = result.isSessionCut ?? (result.session !== undefined && isCut(result.session));
   if (isSessionCut) headers.push("X-Lightcone-Session-Cut", "true");
   const isAbsent = op === "get" && values.length === 0;
   // One literal is much faster than an object put together from parts. JSON leaves out the undefined fields.
@@ -70,7 +67,7 @@ export function sendResult(
     dots: state.versions.map(({ dot }) => formatDot(dot)),
     repeated: result.repeated,
     /** The session was too large, so the oldest part of what the client had seen was left out. */
-    session_cut: isSessionCut || undefined,
+    session_cut: isSessionCut,
     merge_error: mergeError,
     consistency: raft && "strong",
     group: raft?.group,

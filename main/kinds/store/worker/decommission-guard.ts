@@ -110,6 +110,6 @@ export class DecommissionGuard {
 
   async #ask(node: NodeId): Promise<Peer> {
     const reply = await this.#node.messenger.ask(node, { kind: "intention" });
-    return { node, intention: "answer" in reply ? (reply.answer ?? "staying") : "silent" };
+    return { node, intention: "answer" in reply ? reply.answer : "silent" };
   }
 }

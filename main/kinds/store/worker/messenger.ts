@@ -16,8 +16,7 @@ export type Intention = "staying" | "asking" | "going";
 type Question = KeeperQuestion | { readonly kind: "intention" };
 
 interface Answers extends KeeperAnswers {
-  /** Versions up to 0.5.0 answer null. */
-  intention: Intention | null;
+  intention: Intention;
 }
 
 type Responder = (question: Question) => Promise<unknown>;

@@ -8,7 +8,6 @@ export const startOf = (report: StartReport, node: string) => ({
   refill: report.needsRefill,
   ...(report.needsRefill && { resynced: report.isResynced === true }),
   old_keys: report.oldKeys ?? null,
-  ...(report.isPurgeAssumed && { purge_assumed: true }),
   ...(report.mayLackWrites && { may_lack_writes: true }),
   ...(report.hasLostAll && { lost_all: true }),
   message: describeStart(report, node),

@@ -2,7 +2,7 @@
  * Compact envelopes: the frequent messages without the names of their fields, many in one list. Packing and unpacking
  * each message with its names would cost a node more than replication itself.
  *
- * A node says in the handshake how many forms it can read, so an earlier release gets whole envelopes.
+ * A node says in the handshake how many forms it can read, and gets the others as whole envelopes.
  */
 import { asMessageId, asNodeId } from "../../../../shared/ids.ts";
 import type { Envelope, Tagged } from "../../../../shared/node/types.ts";

@@ -169,13 +169,6 @@ export const markOfLoss = (cause: LossCause, sound: Tables): Mutation =>
 export const mustAskPeers = (tables: Tables): boolean =>
   refillIn(tables)?.lastPurge !== undefined || tables.size("node", "held") > 0;
 
-/** True when the last life had a zone, or an actor name is limited to a ring with zones. */
-export function dependsOnZones(tables: Tables): boolean {
-  const ring = tables.row("node", "self", "ring") as unknown as Restored["ring"];
-  const actors = tables.row("node", "self", "actors") as unknown as Restored["actors"];
-  return ring?.zone !== undefined || actors?.some(({ limit }) => limit?.zones !== undefined) === true;
-}
-
 /** A generator, because the keys are read only once, when the core starts. */
 function* keysOf(tables: Tables, counts: (index: number) => boolean): Generator<readonly [Key, KeyState]> {
   for (const { key, row, from } of tables.rows("kv", "keys"))

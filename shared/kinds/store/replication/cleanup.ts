@@ -15,8 +15,7 @@
  * The step that drops a key also limits the node's name (./cleanup/actor-names). Nothing else is durable: after a
  * restart, the next run offers what is left.
  *
- * The messages are those of anti-entropy with the field `cleanup`. Earlier releases answer without it, which confirms
- * nothing.
+ * The messages are those of anti-entropy with the field `cleanup`.
  *
  * Source: Cassandra's `nodetool cleanup`, which asks nobody; Riak's handoff, which deletes after the receiver's answer.
  */
@@ -55,7 +54,7 @@ export interface CleanupOptions extends ConfirmOptions, UnownedKeysOptions {
 }
 
 /** Why an owner has not confirmed. */
-export type CleanupObstacle = "dead" | "no_answer" | "other_ring" | "earlier_version" | "not_durable";
+export type CleanupObstacle = "dead" | "no_answer" | "other_ring" | "not_durable";
 
 export interface CleanupProgress {
   /** While the ring moves, no key awaits cleanup. While the node counts, `unowned` is not complete. */
@@ -134,7 +133,8 @@ export class Cleanup {
 
   /** Whether a message of anti-entropy belongs to a cleanup. */
   handles(message: AntiEntropyMessage): boolean {
-    return message.cleanup !== undefined || message.exchange === this.#batch?.exchange;
+    if (message.kind === "DECLINE") return message.exchange === this.#batch?.exchange;
+    return message.cleanup !== undefined;
   }
 
   receive(fx: ReplicationEffects, from: NodeId, message: ReplicationMessage): void {
@@ -213,7 +213,6 @@ export class Cleanup {
     if (batch?.exchange !== exchange || batch.awaited.get(from) !== step) return;
     if (answer.kind === "DECLINE")
       return this.#giveUp(fx, [from], answer.reason === "ring" ? "other_ring" : "not_durable");
-    if (cleanup === undefined) return this.#giveUp(fx, [from], "earlier_version");
     if (answer.kind === "WANTED") this.#keepExtraCopies(fx, batch, answer);
     const wanted = new Set(answer.kind === "WANTED" ? answer.keys : []);
     const items = [...batch.items].filter(([key]) => wanted.has(key));
@@ -221,7 +220,7 @@ export class Cleanup {
       fx.rare.reached("a key sent to its owner before a cleanup");
       batch.awaited.set(from, 2);
       batch.deadline = fx.now + this.#options.config.requestTimeout;
-      this.#ask(fx, from, { kind: "REPAIR", exchange, step: 2, cleanup, items });
+      this.#ask(fx, from, { kind: "REPAIR", exchange, step: 2, cleanup: cleanup!, items });
       return;
     }
     batch.awaited.delete(from);

@@ -22,7 +22,7 @@ import type { ReplicationEffects } from "./effects.ts";
 import { Forwarder } from "./forwarder.ts";
 import { inFlightBytes } from "./in-flight.ts";
 import type { KeyStore } from "./key-store.ts";
-import { errorToSend, type Memory, outcomeReceived } from "./memory.ts";
+import type { Memory } from "./memory.ts";
 import type { Message, ReplicationMessage } from "./messages.ts";
 import { relay } from "./outcomes.ts";
 import type { ReplicationPart } from "./part.ts";
@@ -158,7 +158,7 @@ export class Coordinator implements ReplicationPart {
         this.#receiveForward(fx, from, message, about);
         break;
       case "FORWARD_REPLY":
-        this.#forwarder.answered(fx, message.request, outcomeReceived(message.outcome));
+        this.#forwarder.answered(fx, message.request, message.outcome);
         break;
       case "REPLICATE":
         this.#copies.replicate(fx, from, message, about);
@@ -350,7 +350,7 @@ export class Coordinator implements ReplicationPart {
     const busy = this.#memory.refusalOfForwarded(request);
     const checked = busy === null ? this.#check(fx, request) : { error: busy };
     if ("error" in checked || this.#isStopping || (this.#leaving && !this.#owns(key, checked.quorum.n))) {
-      const error = "error" in checked ? errorToSend(checked.error) : this.#leavingError([]);
+      const error = "error" in checked ? checked.error : this.#leavingError([]);
       if (this.#forwarded.addIfNew(id)) relay(fx, from, request, about, { ok: false, error });
       return;
     }

@@ -14,7 +14,7 @@ import type { Key, NodeId } from "../../../ids.ts";
 import type { KeyStore } from "./key-store.ts";
 import type { Pending } from "./pending.ts";
 import { refusal } from "./quorum.ts";
-import type { ClientRequest, OperationError, OperationOutcome } from "./types.ts";
+import type { ClientRequest, OperationError } from "./types.ts";
 
 /**
  * Each level includes the one before.
@@ -99,17 +99,4 @@ export class Memory {
   #hasRoomFor(key: Key): boolean {
     return this.report.level !== "no-keys" || this.#store.all.has(key);
   }
-}
-
-/** Earlier releases know neither "out_of_memory" nor "busy" from a peer. So these travel as older codes, with a mark. */
-export function errorToSend(error: OperationError): OperationError {
-  if (error.code === "busy") return { ...error, code: "unavailable", isBusy: true };
-  return error.code === "out_of_memory" ? { ...error, code: "too_large", isOutOfMemory: true } : error;
-}
-
-export function outcomeReceived(outcome: OperationOutcome): OperationOutcome {
-  if (outcome.ok) return outcome;
-  if (outcome.error.isBusy === true) return { ok: false, error: { ...outcome.error, code: "busy" } };
-  if (outcome.error.isOutOfMemory !== true) return outcome;
-  return { ok: false, error: { ...outcome.error, code: "out_of_memory" } };
 }

@@ -54,7 +54,7 @@ type CoordinationMessage =
       readonly op: DataOperation;
       readonly key: Key;
       readonly hintFor?: NodeId;
-      /** The copy counts only if the coordinator knows these records (./copies). Nodes of 0.8.0 and earlier ignore this. */
+      /** The copy counts only if the coordinator knows these records (./copies). */
       readonly ringVersions?: RingVersions;
     }
   | {
@@ -99,14 +99,14 @@ type HandoverMessage =
 /** Notes about nodes without which something was purged; see rebalance/missed-purges. */
 interface Notes {
   readonly missed?: Readonly<Record<string, number>>;
-  /** See rebalance/witnesses. Nodes of 0.8.0 and earlier leave both out, and 0.9.0 an empty history. */
+  /** See rebalance/witnesses. */
   readonly purges?: Purges;
   readonly hasGoneBack?: true;
-  /** See rebalance/resync-waits. Nodes of 0.9.0 and earlier leave it out. */
+  /** See rebalance/resync-waits. */
   readonly awaits?: readonly NodeId[];
 }
 
-/** The sender is a member of Raft groups. Nodes of an older version leave this out. */
+/** The sender is a member of Raft groups. */
 interface Groups {
   readonly hasGroups?: true;
 }
@@ -127,7 +127,7 @@ export type TopologyMessage =
       readonly kind: "TOPOLOGY_ACK";
       readonly of: number;
       readonly epoch: number;
-      /** During moves: the keys that the sender has handed over in its life. Nodes of an older version leave this out. */
+      /** During moves: the keys that the sender has handed over in its life. */
       readonly handedOver?: number;
       readonly disks?: readonly string[];
       /** With `disks`: the zone in which the receiver is a member. */
@@ -189,7 +189,7 @@ export type PurgeMessage =
   | { readonly kind: "CATCH_UP"; readonly items: readonly KeyItem[] }
   | {
       readonly kind: "REAP" | "PRUNE";
-      /** The history with this purge. Nodes of 0.8.0 and earlier leave it out. */
+      /** The history with this purge. */
       readonly purges?: Purges;
       readonly members: readonly NodeId[];
       readonly items: readonly KeyDigest[];

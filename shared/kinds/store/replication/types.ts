@@ -115,8 +115,6 @@ export type OperationErrorCode =
   /** For a causal read: no reachable replica has all writes that the session has seen. */
   | "not_yet"
   /** The session has more keys than a client can carry. */
-  /** Only from a coordinator of an earlier version. */
-  | "session_too_large"
   /** The key's conflict strategy cannot use the value. */
   | "bad_value"
   /** The key already has too many concurrent versions. */
@@ -136,10 +134,6 @@ export interface OperationError {
   readonly shortfall?: Shortfall | undefined;
   /** With "not_leader"; null when no leader is known. */
   readonly leader?: NodeId | null;
-  /** Between nodes: the code stands for "out_of_memory"; see memory. */
-  readonly isOutOfMemory?: true;
-  /** Between nodes: the code stands for "busy". */
-  readonly isBusy?: true;
   readonly replicas: readonly NodeId[];
   readonly successful: readonly NodeId[];
   readonly failed: readonly NodeId[];

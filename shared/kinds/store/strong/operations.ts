@@ -32,10 +32,7 @@ export type TransactionResult = {
 
 export type StoredRow = readonly [module: string, table: string, key: string, row: Row];
 
-/**
- * Later writes to the group that begins at `from` get versions above `above`. Version 0.1.0 cannot apply this, so the
- * caller must know that no member runs it.
- */
+/** Later writes to the group that begins at `from` get versions above `above`. */
 export interface RaiseVersions {
   readonly kind: "raise-versions";
   readonly from: string;

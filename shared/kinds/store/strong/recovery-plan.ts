@@ -70,9 +70,6 @@ export function planRecovery({ charter, answers, silent, wall }: Findings): Reco
 
 /** Why the node of the first answer must not recover; null when it may. */
 function obstacleIn(answers: readonly Answer[]): string | null {
-  const old = answers.filter(({ copies, hasData }) => copies === undefined && hasData);
-  if (old.length > 0)
-    return `The release on ${nodesOf(old)} is too old to say what it has, and a recovery could delete the most up-to-date replica. Upgrade or stop ${nodesOf(old)} first.`;
   const holder = answers.find(({ copies = [] }) =>
     copies.some(({ rows, openWrites }) => rows + openWrites > 0),
   );

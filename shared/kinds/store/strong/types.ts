@@ -67,7 +67,7 @@ export interface Hello {
   /** Asks for a hello that has this text as `answers`. */
   readonly asks?: string;
   readonly answers?: string;
-  /** Asks for `copies` in the answer: one for each group. Version 0.1.0 answers without them. */
+  /** Asks for `copies` in the answer: one for each group. */
   readonly wantsCopies?: true;
   readonly copies?: readonly Copy[];
   /** Releases without Raft take an unknown message for gossip. With this field, they find nothing to do in it. */

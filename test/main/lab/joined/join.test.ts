@@ -16,7 +16,6 @@ import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { eventually } from "../../../eventually.ts";
 import { bearer, tokenOf, writeTokens } from "../../worker/access/tokens.ts";
 import { freePort, patient, TestCluster, type TestNode } from "../../worker/cluster.ts";
-import { unpackRelease } from "../../worker/old/release.ts";
 import { clockAhead, forward, Watcher } from "./watched.ts";
 import { sharedSetup } from "../../../shared-setup.ts";
 
@@ -199,13 +198,9 @@ describe("bad input is one sentence, and the cluster goes on", () => {
       expect(sentence).not.toMatch(/token-of|not refused/);
   });
 
-  it("a node is of an earlier release, or of another cluster with the same names", async () => {
+  it("a node is of another cluster with the same names", async () => {
     const port = await freePort();
-    const [old, stranger] = await Promise.all([
-      cluster.start("old", { entry: unpackRelease(cluster.root) }),
-      cluster.spawn("node-2", port, {}, join(cluster.root, "stranger")).ready(),
-    ]);
-    expect(await refusal([old.address])).toMatch(/is of a release that a lab cannot join/);
+    const stranger = await cluster.spawn("node-2", port, {}, join(cluster.root, "stranger")).ready();
     expect(await refusal([nodes[0]!.address, stranger.address], token)).toMatch(
       /belong to different clusters/,
     );

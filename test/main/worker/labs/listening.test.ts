@@ -12,7 +12,6 @@ import { dottedVersionsAt } from "../../../../shared/kinds/store/trace/replicas/
 import { ledgerOf } from "../../../../shared/kinds/store/trace/replicas/ledger.ts";
 import { placementIn } from "../../../../shared/kinds/store/trace/divergence/placement.ts";
 import { eventually, freePort, patient, TestCluster, type TestNode } from "../cluster.ts";
-import { unpackRelease } from "../old/release.ts";
 import { closeLabs, cutTo, relayTo, TestLab } from "./test-lab.ts";
 import { sharedSetup } from "../../../shared-setup.ts";
 
@@ -206,17 +205,10 @@ it("traces nothing after a lab has left, says so with a gap, and sends its last 
   expect(last.events.at(-1)!.name).toBe("stop");
 });
 
-it("cannot be joined with --no-trace, or in an old release", async () => {
-  const [silent, old] = await Promise.all([
-    cluster.start("silent", { flags: ["--no-trace"] }),
-    cluster.start("old", { entry: unpackRelease(cluster.root) }),
-  ]);
+it("cannot be joined with --no-trace", async () => {
+  const silent = await cluster.start("silent", { flags: ["--no-trace"] });
   await expect(TestLab.join(silent.address)).rejects.toMatchObject({
     code: "refused",
     message: expect.stringContaining("silent runs with --no-trace"),
-  });
-  await expect(TestLab.join(old.address)).rejects.toMatchObject({
-    code: "refused",
-    message: `The node at http://${old.address} is of a release that a lab cannot join: upgrade it to the lab's version.`,
   });
 });

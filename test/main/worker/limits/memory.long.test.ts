@@ -1,7 +1,6 @@
 /** The estimate of memory holds: whatever fills a small heap, no node dies, and each starts again on its data. */
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { eventually, freePort, patient, TestCluster } from "../cluster.ts";
-import { unpackRelease } from "../old/release.ts";
 import { alone, fill, metric, withHeap } from "./filling.ts";
 
 let cluster: TestCluster;
@@ -54,16 +53,4 @@ it.each(["", strong])("a node with a small heap survives the copies of larger on
     async () => (await metric(larger, "data_bytes")) > 200 * 500_000,
     120_000,
   );
-});
-
-it("a node of 139d98c passes on the refusal of a full owner", async () => {
-  const flags = [patient, "--n=1", "--r=1", "--w=1"];
-  const full = await cluster.start("a", withHeap(64, flags));
-  await fill(full, "x".repeat(1_000_000));
-  const entry = unpackRelease(cluster.root);
-  const old = await cluster.start("b", { entry, flags: [...flags, `--seed-node=${full.address}`] });
-  await cluster.allAlive([full, old]);
-  const answers = await Promise.all(Array.from({ length: 30 }, (_, key) => old.put(`new${key}`, "x")));
-  const error = { definite: true, message: expect.stringContaining("a has no memory") as string };
-  expect(answers.find(({ status }) => status !== 200)).toMatchObject({ status: 413, body: { error } });
 });

@@ -94,15 +94,15 @@ describe("a stranger", () => {
     expect(await two.beliefs()).toEqual({ "node-2": "alive" });
   });
 
-  it("of another protocol version is told both versions", async () => {
+  it.each([3, 99])("of protocol version %i is told both versions, and what to do", async (protocol) => {
     const node = await cluster.start("node-1", { control: true });
     const other = await peer(node);
-    other.send({ protocol: 99, something: "new" });
+    other.send({ ...introduce(me), protocol });
     expect(await other.next(1)).toMatchObject({
-      refused: `protocol version 99 does not match version ${protocolVersion} of node-1; run the same Lightcone on both`,
+      refused: `protocol version ${protocol} does not match version ${protocolVersion} of node-1: stop all nodes, upgrade them to the same Lightcone, and start them again`,
     });
     await other.closed();
-    await strangerEvent(node, /protocol version 99/);
+    await strangerEvent(node, /protocol version \d+ does not match/);
   });
 
   it.each([

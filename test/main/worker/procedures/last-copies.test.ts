@@ -1,6 +1,5 @@
 /** Each procedure of ./last-copies.ts once, on real processes. */
 import { expect, it } from "vitest";
-import { releaseWithPurgeHistory } from "../old/release.ts";
 import { lastCopies, onlyReplica } from "./last-copies.ts";
 import type { Procedure } from "./procedures.ts";
 import { runProcedures } from "./run.ts";
@@ -13,7 +12,13 @@ it.each(Object.entries<Procedure>(lastCopies))(
   },
 );
 
-it("finds the keys that 0.9.0 discards with N = 1", async () => {
-  const found = await runProcedures({ ...onlyReplica, release: releaseWithPurgeHistory }, [onlyReplica]);
+it("finds the keys that are lost with the disk of their only replica", async () => {
+  const run: Procedure["run"] = async (operator, id) => {
+    await operator.kill(id);
+    operator.wipe(id);
+    await operator.start([id]);
+  };
+  const found = await runProcedures(onlyReplica, [{ run }]);
+  expect(found).toContainEqual(expect.stringMatching(/^missing: /));
   expect(found).toContainEqual(expect.stringMatching(/^neither served nor set aside: /));
 });

@@ -2,7 +2,6 @@
 import { cpSync, renameSync } from "node:fs";
 import { expect } from "vitest";
 import { untilFrozen } from "../../../../main/lab/processes/process-host.ts";
-import { releaseWithCleanup, releaseWithPurgeHistory } from "../old/release.ts";
 import type { Operator } from "./operator.ts";
 import { backUp, type Procedure, recover } from "./procedures.ts";
 
@@ -44,28 +43,6 @@ async function replace(operator: Operator, id: string, gone: readonly string[]):
   for (const _ of gone) await operator.add(1, "--existing-cluster");
   await expectWarning(operator, id);
 }
-
-async function restartWith(operator: Operator, ids: readonly string[], release?: string): Promise<void> {
-  await operator.stop(...ids);
-  operator.use(release);
-  await operator.start(ids);
-}
-
-/** The peers run an earlier release. With `hasPurges`, they have purged keys that the truncated log still has. */
-const firstUpgraded = (release: string, hasPurges: boolean, outcome: string): Procedure => ({
-  release,
-  hasPurges,
-  async run(operator, id) {
-    const keys = await operator.clients.create(20);
-    const mark = await operator.markLog(id);
-    await (hasPurges ? operator.purge(keys) : operator.clients.delete(keys));
-    await operator.kill(id);
-    operator.damage(id, mark);
-    operator.use();
-    await recover(operator, id, "truncate");
-    expect.soft(operator.node(id).stderr).toContain(outcome);
-  },
-});
 
 export const onlyReplica: Procedure = {
   n: 1,
@@ -134,25 +111,4 @@ export const lastCopies = {
       await operator.clients.during(() => operator.start([id]));
     },
   },
-  "a rollback to 0.8.0, a purge there, an upgrade and a restore": {
-    hasPurges: true,
-    async run(operator, id) {
-      const keys = await operator.clients.create(20);
-      await operator.stop(...operator.members);
-      const backup = operator.backUp(id);
-      await restartWith(operator, operator.members, releaseWithCleanup);
-      await operator.purge(keys);
-      await restartWith(operator, operator.members);
-      await operator.stop(id);
-      await operator.restore(id, backup);
-      await operator.clients.during(() => operator.start([id]));
-      await restartWith(operator, [id], releaseWithCleanup);
-    },
-  },
-  "a truncated node whose peers run 0.8.0": firstUpgraded(releaseWithCleanup, true, "cannot report purges"),
-  "a truncated node whose peers run 0.9.0": firstUpgraded(
-    releaseWithPurgeHistory,
-    false,
-    "It has kept its old keys.",
-  ),
 } satisfies Record<string, Procedure>;

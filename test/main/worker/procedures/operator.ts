@@ -5,9 +5,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect } from "vitest";
 import { inProcess } from "../../../command/in-process.ts";
-import { cliEntry, workerEntry } from "../../../entries.ts";
+import { cliEntry } from "../../../entries.ts";
 import { eventually, freePort, patient, TestCluster, type TestNode } from "../cluster.ts";
-import { unpackRelease } from "../old/release.ts";
 import { Clients, conflicts } from "./clients.ts";
 import { DiskOracle } from "./disk-oracle.ts";
 
@@ -18,8 +17,6 @@ export interface Setup {
   readonly hasPurges: boolean;
   /** Turns on hints and read repair, which can hide a fault. Anti-entropy always waits for `repair`. */
   readonly hasRepairs: boolean;
-  /** The release with which the nodes begin; the present version when absent. */
-  readonly release?: string;
   /** By default 3, if there are so many nodes. */
   readonly n?: number;
   readonly flags?: readonly string[];
@@ -27,15 +24,14 @@ export interface Setup {
 
 export class Operator {
   readonly clients: Clients;
-  /** The flags and the program of each start from now on. Nodes go to their number of `zones` in turn. */
-  readonly settings: { n: number; virtualNodes?: number; zones?: number; entry: string };
+  /** The flags of each start from now on. Nodes go to their number of `zones` in turn. */
+  readonly settings: { n: number; virtualNodes?: number; zones?: number };
   readonly #cluster = new TestCluster();
   /** The newest process of each member. */
   readonly #nodes = new Map<string, TestNode>();
   readonly #ports = new Map<string, number>();
   readonly #setup: Setup;
   readonly #oracle = new DiskOracle();
-  readonly #releases = new Map<string | undefined, string>([[undefined, workerEntry]]);
   /** True from the harm to a disk until the next start. */
   #isHarmed = false;
   #names = 0;
@@ -44,14 +40,7 @@ export class Operator {
   constructor(setup: Setup) {
     this.#setup = setup;
     this.clients = new Clients(() => [...this.#nodes.values()], setup.hasStrongKeys);
-    this.settings = { n: setup.n ?? Math.min(3, setup.nodes), entry: workerEntry };
-    this.use(setup.release);
-  }
-
-  /** Later starts use this release, or the present version. */
-  use(release?: string): void {
-    this.settings.entry = this.#releases.get(release) ?? unpackRelease(this.#cluster.root, release);
-    this.#releases.set(release, this.settings.entry);
+    this.settings = { n: setup.n ?? Math.min(3, setup.nodes) };
   }
 
   /** See ./disk-oracle.ts. */
@@ -111,7 +100,7 @@ export class Operator {
     for (const node of this.#nodes.values()) if (node.id === id || this.#isHarmed) this.#oracle.read(node);
     this.#isHarmed = false;
     const { nodes, hasPurges, hasRepairs } = this.#setup;
-    const { n, virtualNodes, zones, entry } = this.settings;
+    const { n, virtualNodes, zones } = this.settings;
     const quorum = Math.floor(n / 2) + 1;
     const replication = {
       conflicts,
@@ -136,7 +125,7 @@ export class Operator {
       ...(this.#setup.flags ?? []),
       ...more,
     ];
-    const node = this.#cluster.spawn(id, this.#ports.get(id)!, { flags, entry, control });
+    const node = this.#cluster.spawn(id, this.#ports.get(id)!, { flags, control });
     this.#nodes.set(id, node);
     return node;
   }

@@ -1,8 +1,7 @@
 /** Each procedure of the manual once, on real processes. */
-import { expect, it } from "vitest";
-import { releaseWithCleanup } from "../old/release.ts";
+import { it } from "vitest";
 import { procedures } from "./procedures.ts";
-import { expectEachSound, runProcedures } from "./run.ts";
+import { expectEachSound } from "./run.ts";
 
 type Name = keyof typeof procedures;
 
@@ -31,10 +30,3 @@ it.each([...rows, ...alone.map((name) => [name])].map((row) => [row.join(", and 
   { timeout },
   (_, row) => expectEachSound(row.map((name) => [name, procedures[name]] as const)),
 );
-
-it("finds the writes that 0.8.0 erases after truncate", async () => {
-  const found = await runProcedures({ release: releaseWithCleanup }, [
-    procedures["a damaged log, with truncate"],
-  ]);
-  expect(found).toContainEqual(expect.stringMatching(/^missing: /));
-});

@@ -6,7 +6,6 @@
  * procedure of the manual here. `test:real` runs each once, and `test:long` draws 30 pairs (./pairs.long.test.ts).
  */
 import { expect } from "vitest";
-import { releaseWithCleanup } from "../old/release.ts";
 import type { Operator, Setup } from "./operator.ts";
 
 export interface Procedure extends Partial<Setup> {
@@ -278,11 +277,9 @@ export const procedures = {
       await combinable["a decommission"].run(operator, operator.members.at(-1)!);
     },
   },
-  "the upgrade of a cluster that 0.8.0 has cleaned up": {
-    release: releaseWithCleanup,
+  "a rolling restart after a cleanup": {
     async run(operator, id) {
       await joinAndCleanUp(operator, id);
-      operator.use();
       for (const member of operator.members) {
         await operator.clients.during(async () => {
           await operator.stop(member);

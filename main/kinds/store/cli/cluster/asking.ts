@@ -3,7 +3,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseJson } from "../../../../../shared/text/json.ts";
 import { CallError, type NodeClient } from "../../../../http/node-client.ts";
 import { StatusLine } from "../../../../terminal/print.ts";
-import { isOldUnknownRoute } from "../../../../../shared/old-sentences.ts";
 
 export interface Report {
   /** For --json. */
@@ -14,9 +13,6 @@ export interface Report {
 
 /** The node was asked, and the action was refused, has failed, or is not done in time. */
 export class Failure extends Error {}
-
-/** The node is of an earlier version, or of another kind. */
-export class UnknownRoute extends Error {}
 
 /** The node runs, but cannot answer yet. */
 class Replaying extends Error {}
@@ -36,8 +32,8 @@ export async function ask<Body>(
   const { code, message, reason } = body?.error ?? {};
   if (typeof message !== "string")
     throw new Error(`The server at ${client.url} is not a Lightcone node: check the address.`);
-  if (reason === "unknown_route" || isOldUnknownRoute(message)) {
-    throw new UnknownRoute(
+  if (reason === "unknown_route") {
+    throw new Error(
       `The node at ${client.url} does not know ${path}: it runs an earlier version, or is not a store node.`,
     );
   }

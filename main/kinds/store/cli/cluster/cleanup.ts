@@ -4,7 +4,7 @@ import { listed } from "../../../../../shared/text/listed.ts";
 import { counted, withCommas } from "../../../../../shared/text/phrases.ts";
 import type { NodeClient } from "../../../../http/node-client.ts";
 import { cleanupPath, type CleanupView } from "../../worker/cleanup-routes.ts";
-import { ask, Failure, isAbsence, type Progress, type Report, UnknownRoute } from "./asking.ts";
+import { ask, Failure, isAbsence, type Progress, type Report } from "./asking.ts";
 import type { Members, Topology } from "./status.ts";
 
 interface Outcome {
@@ -26,7 +26,6 @@ const obstacleWords: Readonly<Record<CleanupObstacle, string>> = {
   no_answer:
     'does not confirm that it has the keys: see whether "lightcone cluster status" reports it as full, and check the network',
   other_ring: "has a different view of the ring: repeat this when the cluster is healthy",
-  earlier_version: "runs an earlier version, which cannot take part in a cleanup: upgrade it",
   not_durable:
     "has no durable log, so it cannot replace a replica that is on disk: start it without --log memory and --sync off",
 };
@@ -86,7 +85,6 @@ async function firstView(client: NodeClient, node: string): Promise<CleanupView 
     const view = await ask<CleanupView>(client, "GET", cleanupPath);
     return view.node_id === node ? view : absent;
   } catch (error) {
-    if (error instanceof UnknownRoute) return describeObstacle(node, "earlier_version");
     if (isAbsence(error)) return absent;
     throw error;
   }

@@ -147,7 +147,7 @@ async function statusOf(client: NodeClient, node: string): Promise<Omit<Room, "n
   return { memory, keys_awaiting_cleanup, ...(start && { start }) };
 }
 
-const isWarning = (start: Start["start"]): boolean => start?.may_lack_writes ?? start?.purge_assumed ?? false;
+const isWarning = (start: Start["start"]): boolean => start?.may_lack_writes === true;
 
 function problemsOf(
   { node_id: node, address, status, phase, ready, reasons, refusal, memory }: Member,

@@ -27,7 +27,6 @@ export interface Holding {
 export type KeeperQuestion =
   | { readonly kind: "list" }
   | { readonly kind: "restoring" }
-  | { readonly kind: "raises-versions" }
   | { readonly kind: "store"; readonly id: string }
   | { readonly kind: "seal"; readonly manifest: Manifest }
   | { readonly kind: "read"; readonly id: string; readonly node: NodeId; readonly offset: number }
@@ -36,8 +35,6 @@ export type KeeperQuestion =
 export interface KeeperAnswers {
   list: readonly Holding[];
   restoring: boolean;
-  /** Whether the node can apply the write `raise-versions`. Version 0.1.0 answers null. */
-  "raises-versions": true | null;
   /** Null while the part is still being written. */
   store: StoredPart | null;
   seal: void;
@@ -78,8 +75,6 @@ export class Keeper {
         });
       case "restoring":
         return this.isRestoring;
-      case "raises-versions":
-        return true;
       case "store":
         return Promise.race([this.#store(question.id), sleep(signOfLifeMs, null, { ref: false })]);
       case "seal":

@@ -103,7 +103,7 @@ export class Restore {
       const change = keyChange(key, wanted, present, this.#node.subject.options.w);
       if (change !== null) keys.push(change);
     });
-    const entries = [...(await this.#raises(wanted, present)), ...strongChanges(wanted, present)];
+    const entries = [...versionRaises(wanted, present), ...strongChanges(wanted, present)];
     this.#total = entries.reduce((sum, { count }) => sum + count, keys.length);
     this.#phase = "writing";
     for (const { write, count } of entries) {
@@ -138,18 +138,6 @@ export class Restore {
       const message = `The key "${key}" cannot be restored under the conflict strategy ${strategy}. ${problem} Restore into a cluster that keeps siblings for this key.`;
       throw new HttpError("refused", message);
     });
-  }
-
-  /** A node of an older release would give the keys other versions than the rest, so every node is asked first. */
-  async #raises(wanted: Content, present: Content): Promise<StrongChange[]> {
-    const raises = versionRaises(wanted, present);
-    if (raises.length === 0) return [];
-    const { answers, unreachable } = await this.#node.messenger.askAll({ kind: "raises-versions" });
-    const unsure = [...unreachable, ...answers.keys().filter((node) => answers.get(node) !== true)];
-    if (unsure.length === 0) return raises;
-    if (wanted.strongKeys.size === 0) return [];
-    const message = `The versions of strong keys must be raised above those of the snapshot, and every node must be able to do that. There is no confirmation from ${listed(unsure)}: start, upgrade or evict each of these nodes.`;
-    throw new HttpError("refused", message);
   }
 
   async #writeStrong(write: StrongChange["write"]): Promise<void> {

@@ -16,7 +16,7 @@ interface ExchangeHeader {
   readonly step: number;
   /** Size of the message without this field, as JSON. */
   readonly bytes: number;
-  /** In a cleanup: the fingerprint of the sender's records of the ring. Earlier releases leave this out. */
+  /** In a cleanup: the fingerprint of the sender's records of the ring. */
   readonly cleanup?: string;
   /** In the questions of a cleanup: the durability of the sender's log. When absent, "synced". */
   readonly durability?: LogDurability;

@@ -26,7 +26,6 @@ export class ActorNames {
   #unique: number;
   /** Oldest first. */
   #names: readonly ActorName[];
-  #isSaved = false;
 
   /** `unique`: a number that no other life of the node has. New names count on from it. */
   constructor(node: NodeId, unique: number, names: readonly ActorName[]) {
@@ -52,15 +51,12 @@ export class ActorNames {
       const limited = this.#isWorthKeeping(used, ownership) ? [{ name: used.name, limit: ownership }] : [];
       this.#save(fx, this.#names.toSpliced(this.#names.indexOf(used), 1, ...limited));
     }
-    // The row also says that the node has cleaned up, for the downgrade mark.
-    if (!this.#isSaved) this.#save(fx, this.#names);
   }
 
   /** The node has lost data, and has only this new name from now on. */
   replaceAll(fx: ReplicationEffects, name: NodeId): void {
     fx.record({ kind: "actors", names: null });
     this.#names = [{ name }];
-    this.#isSaved = false;
   }
 
   /** False when the new limit would allow keys again, or only those that another name covers. */
@@ -75,7 +71,6 @@ export class ActorNames {
 
   #save(fx: ReplicationEffects, names: readonly ActorName[]): void {
     this.#names = names;
-    this.#isSaved = true;
     fx.record({ kind: "actors", names });
   }
 }

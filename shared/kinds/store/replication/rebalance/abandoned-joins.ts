@@ -33,9 +33,6 @@
  * A dead joiner alone delays `left` by one round trip. A silent voter delays it until that voter returns or is evicted.
  * Fewer votes would not do, because any one voter may have heard `entering`. With R + W ≤ N there is no promise to keep,
  * and the join is given up at once.
- *
- * Nodes up to 0.8.0 take the proposal for the last step of an eviction, which has the same placement, and acknowledge
- * it. They have no veto and give joins up without a vote, so the guarantee begins when the last of them is upgraded.
  */
 import type { NodeId } from "../../../../ids.ts";
 import { internal } from "../../../../node/outbox.ts";

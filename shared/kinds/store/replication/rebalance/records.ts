@@ -37,24 +37,22 @@ export interface TopologyRecord {
   readonly zone?: string;
   /**
    * For a node that joins or is rebuilt, the data that it brings: `all` that it held when it went down, or `old` data
-   * that is quarantined. Absent when it brings none. Nodes of an older version leave this out.
+   * that is quarantined. Absent when it brings none. Older records lack it.
    */
   readonly holds?: "all" | "old";
   /**
    * A name for each disk on which the node began without data, oldest first. Records of two disks may have the same
-   * version. So if a node hears of a disk that it does not know, it has lost that disk. Nodes of an older version leave
-   * this out.
+   * version. So if a node hears of a disk that it does not know, it has lost that disk. Older records lack it.
    */
   readonly disks?: readonly string[];
   /**
    * For a node that is rebuilt: it came back while it was being evicted. The node that carries out that move may not
-   * have heard of the return, and may still end it. Or it was entering, and others may still read without it. Nodes of an
-   * older version leave this out.
+   * have heard of the return, and may still end it. Or it was entering, and others may still read without it. Older
+   * records lack it.
    */
   readonly wasLeaving?: true;
   /**
-   * For a node that is exiting: this is a proposal to give up its join (./abandoned-joins). Nodes of an older version
-   * leave this out.
+   * For a node that is exiting: this is a proposal to give up its join (./abandoned-joins). Older records lack it.
    */
   readonly wasJoining?: true;
 }

@@ -52,8 +52,6 @@ interface StartOptions extends Pick<PartOptions, "node" | "config" | "store"> {
 /** The detail of the event "start-decision". */
 export type StartReport = Pick<StartDecision, "reasons" | "needsNewName" | "needsRefill"> & {
   readonly oldKeys?: "held back" | "kept" | "set aside";
-  /** No peer was able to report purges. */
-  readonly isPurgeAssumed?: true;
   /** Some ranges had no other replica to resync from. */
   readonly mayLackWrites?: true;
   /** In addition, the node had no intact key of its own. */
@@ -193,7 +191,7 @@ export class Start {
     wantsToLeave: boolean,
   ): void {
     const { witnesses, held, quarantine, records, purges, audience } = this.#options;
-    if (this.isAsking || !held.isEmpty) witnesses.ask(fx, agrees);
+    if (this.isAsking || !held.isEmpty) witnesses.noteAnswers(agrees);
     // The cluster may consist of nodes that the folder does not know as members.
     const mayFindCluster = isSearching && !witnesses.hasAnyAnswered;
     if (this.isAsking) this.#checkStoredKeys(fx, transition, mayFindCluster);
@@ -236,7 +234,7 @@ export class Start {
       const holders = holdersOf(key).filter((holder) => !witnesses.hasLostData(holder));
       if (holders.some(hasTold)) {
         if (!mayBePurged()) return "keep";
-        this.#findings = { ...this.#findings, ...this.#setAside };
+        this.#findings = { ...this.#findings, oldKeys: "set aside" };
         return "drop";
       }
       const mayBeTold =
@@ -277,7 +275,7 @@ export class Start {
       purges.unsourced.length > 0 &&
       store.all.entries().some(([key, state]) => mayBePurged(state) && !isOld(key, state));
     this.#add(fx, {
-      ...(isOutdated ? this.#setAside : { oldKeys: "kept" }),
+      oldKeys: isOutdated ? "set aside" : "kept",
       ...(keepsLastCopy && { mayLackWrites: true }),
     });
     if (isOutdated) quarantine.take(fx, isOld);
@@ -361,10 +359,6 @@ export class Start {
   get #ring(): Ring {
     const { records, placements } = this.#options;
     return records.all.some(canRefill) ? placements.ring : placements.everybody;
-  }
-
-  get #setAside(): Partial<StartReport> {
-    return { oldKeys: "set aside", ...(this.#options.witnesses.isPurgeAssumed && { isPurgeAssumed: true }) };
   }
 
   /** The nodes that have a key if it exists. */

@@ -4,23 +4,17 @@
  * A witness is a peer that has its data, and has not gone back in time itself. It reports the cluster's purges
  * (./purge-history), and sends the keys that still exist during a resync. An owner is not a witness for a range that nobody
  * has sent to it (./unsourced-moves).
- *
- * Nodes of 0.8.0 and earlier purge without reporting it, and 0.9.0 reports nothing before its first purge. Their
- * handshakes are identical, so a probe tells them apart: an outdated proposal to abandon a join. Both ignore the record,
- * but 0.9.0 objects to it (./abandoned-joins), and earlier releases acknowledge its epoch. If no witness is able to
- * report purges, a missed purge is assumed.
  */
 import type { KeyState } from "../../../../clock/dotted.ts";
-import type { NodeId, TimeMs } from "../../../../ids.ts";
+import type { NodeId } from "../../../../ids.ts";
 import type { ReplicationEffects } from "../effects.ts";
 import type { Message } from "../messages.ts";
 import type { PartOptions } from "../part.ts";
 import type { PurgeHistory } from "./purge-history.ts";
 import { canRefill, hasData, isEvicted, recordIn, type Records, type TopologyRecord } from "./records.ts";
 import { isWithoutAnySource } from "./unsourced-moves.ts";
-import { aboutTopology } from "./about.ts";
 
-interface WitnessOptions extends Pick<PartOptions, "node" | "config"> {
+interface WitnessOptions extends Pick<PartOptions, "node"> {
   readonly records: Records;
   readonly purges: PurgeHistory;
   /** The other members that are alive or suspected. */
@@ -32,16 +26,11 @@ interface Peer {
   /** It has had the same records as this node at some time. */
   hasAnswered?: boolean;
   hasGoneBack?: boolean;
-  /** Absent until it has reported purges, or responded to a probe. */
-  reportsPurges?: boolean;
   /** It has sent all its keys for this node's resync or join. */
   hasSupplied?: boolean;
   /** It has said itself that it is resyncing without its data. */
   hasLostData?: boolean;
 }
-
-/** No records have this epoch. */
-const probeEpoch = -1;
 
 const isWhole = (record: TopologyRecord): boolean => canRefill(record) || record.holds === "all";
 
@@ -50,7 +39,6 @@ export class Witnesses {
   revision = 0;
   readonly #options: WitnessOptions;
   readonly #peers = new Map<NodeId, Peer>();
-  readonly #probeAt = new Map<NodeId, TimeMs>();
 
   constructor(options: WitnessOptions) {
     this.#options = options;
@@ -60,9 +48,6 @@ export class Witnesses {
     this.#options.purges.learn(fx, message.purges);
     this.#note(from, "hasGoneBack", message.hasGoneBack === true);
     if (message.kind === "TOPOLOGY") this.#noteLoss(from, message.records);
-    const acknowledged = message.kind === "TOPOLOGY_ACK" ? message.of : null;
-    if (message.purges !== undefined || acknowledged === 0) this.#note(from, "reportsPurges", true);
-    else if (acknowledged === probeEpoch) this.#note(from, "reportsPurges", false);
   }
 
   /** The report has the sender's purges, so a deleted key has either come as a tombstone, or is covered by those. */
@@ -70,20 +55,15 @@ export class Witnesses {
     const { node, records, purges } = this.#options;
     if (report.about !== node || report.version !== records.get(node)!.version) return;
     purges.learn(fx, report.purges);
-    if (report.purges !== undefined) this.#note(from, "reportsPurges", true);
     this.#noteLoss(from, report.records);
     const sender = recordIn(report.records, from);
     if (sender === undefined || hasData(sender)) this.#note(from, "hasSupplied", true);
   }
 
   /** Called while the node needs witnesses. `agrees`: a peer has the same records as this node. */
-  ask(fx: ReplicationEffects, agrees: (node: NodeId) => boolean): void {
-    for (const other of this.#options.audience()) {
-      const peer = this.#peers.get(other);
-      if (peer === undefined) continue;
-      if (peer.reportsPurges === undefined) this.#probe(fx, other);
-      else if (agrees(other)) this.#note(other, "hasAnswered", true);
-    }
+  noteAnswers(agrees: (node: NodeId) => boolean): void {
+    for (const other of this.#options.audience())
+      if (this.#peers.has(other) && agrees(other)) this.#note(other, "hasAnswered", true);
   }
 
   get hasAnyAnswered(): boolean {
@@ -114,8 +94,8 @@ export class Witnesses {
 
   isWitness(node: NodeId): boolean {
     if (isWithoutAnySource(this.#options.purges.unsourced, node)) return false;
-    const { reportsPurges, hasAnswered, hasSupplied } = this.#peers.get(node) ?? {};
-    return reportsPurges !== undefined && (hasAnswered ?? hasSupplied ?? false) && this.isSource(node);
+    const { hasAnswered, hasSupplied } = this.#peers.get(node) ?? {};
+    return (hasAnswered ?? hasSupplied ?? false) && this.isSource(node);
   }
 
   /** True for a peer from which current keys have come, or can be expected. */
@@ -131,34 +111,10 @@ export class Witnesses {
     return node !== self && !this.hasAnswered(node) && !isEvicted(records.get(node)!);
   }
 
-  /** True when there are witnesses, but none of them is able to report purges. */
-  get isPurgeAssumed(): boolean {
-    const witnesses = [...this.#peers].filter(([node]) => this.isWitness(node));
-    return witnesses.length > 0 && !witnesses.some(([, { reportsPurges }]) => reportsPurges);
-  }
-
   /** Tests whether a purge after the one numbered `since` may have removed a key. Null when there was no such purge. */
   purgedSince(since: number): ((state: KeyState) => boolean) | null {
     const { purges } = this.#options;
-    if (this.isPurgeAssumed) return () => true;
     return purges.last > since ? (state) => purges.mayCover(state, since) : null;
-  }
-
-  #probe(fx: ReplicationEffects, peer: NodeId): void {
-    const { node, records, config } = this.#options;
-    if (fx.now < (this.#probeAt.get(peer) ?? 0)) return;
-    this.#probeAt.set(peer, fx.now + config.requestTimeout);
-    const outdated: TopologyRecord = {
-      ...records.get(node)!,
-      phase: "exiting",
-      wasJoining: true,
-      version: 0,
-    };
-    fx.send(
-      peer,
-      { kind: "TOPOLOGY", epoch: probeEpoch, records: [...records.all, outdated], hasGoneBack: true },
-      aboutTopology,
-    );
   }
 
   #noteLoss(from: NodeId, records: readonly TopologyRecord[]): void {

@@ -14,12 +14,7 @@ export const kv: Module = {
   queries: {},
   migrations: [],
   deltas: kvDeltas,
-  // 0.6.0 ignores the names that a cleanup has limited, and would hide writes. It refuses this version; 0.8.0 reads it.
-  downgradeMark: {
-    cause: { module: "node", table: "self", key: "actors" },
-    row: { module: "kv", table: "marks", key: "cleaned-up", row: true },
-    version: kvDeltas.version,
-  },
+  downgradeMark: { module: "kv", table: "marks", key: "cleaned-up" },
   closed:
     "The rows of kv change by replication only: write with PUT or DELETE /api/v1/data/{key}, on any node of the cluster.",
 };

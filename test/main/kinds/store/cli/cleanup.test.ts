@@ -11,7 +11,6 @@ import {
   type TestNode,
 } from "../../../worker/cluster.ts";
 import { fill, metric, withHeap } from "../../../worker/limits/filling.ts";
-import { releaseWithoutCleanup, unpackRelease } from "../../../worker/old/release.ts";
 import { Subscriber } from "../worker/subscriber.ts";
 import { clusterCommand, clusterCommandInProcess } from "./cluster-command.ts";
 
@@ -81,30 +80,6 @@ it("leaves exactly three copies of each key with 3, 6 and 3 nodes, under load", 
   for (const key of keys) await first.put(key, "second", {});
   for (const key of keys)
     expect(((await first.get(key)).body["values"] as string[]).toSorted()).toEqual(["first", "second"]);
-});
-
-it("drops nothing that a node of 0.6.0 owns, until the cluster is upgraded node by node", async () => {
-  const flags = [patient, "--n=2", "--r=1", "--w=2", "--on-terminate=stay", "--shutdown-delay=0"];
-  const old = { flags, entry: unpackRelease(cluster.root, releaseWithoutCleanup) };
-  const nodes = await cluster.startMany(2, old);
-  await Promise.all(keys.map((key) => nodes[0]!.put(key, key)));
-  nodes.push(await join("node-3", nodes[0]!, old));
-  const wide = { key: "wide", query: "?n=3&w=3" };
-  expect((await nodes[0]!.put(wide.key, "v", undefined, wide.query)).status).toBe(200);
-
-  for (const [index, node] of nodes.entries()) {
-    expect([await keysAt(nodes[0]!), await keysAt(nodes[1]!)].map(({ length }) => length)).toEqual([61, 61]);
-    expect((await node.signal("SIGTERM")).code).toBe(0);
-    nodes[index] = await cluster.restart(node, { flags });
-    expect(clusterCommandInProcess(nodes[0]!, "status", "--wait=1m").code).toBe(0);
-    const { code, stdout } = clusterCommandInProcess(nodes[0]!, "cleanup");
-    expect([code, stdout.includes("node-3 runs an earlier version")], stdout).toEqual(
-      index < 2 ? [1, true] : [0, false],
-    );
-  }
-  expect(await misplaced(nodes, keys, 2)).toEqual([]);
-  expect(await misplaced(nodes, [wide.key], 3)).toEqual([]);
-  for (const key of keys) expect((await nodes[2]!.get(key)).body["value"]).toBe(key);
 });
 
 it("makes room on a full node, which status does not call healthy, and tells subscribers", async () => {

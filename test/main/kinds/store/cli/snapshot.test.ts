@@ -118,16 +118,16 @@ describe("lightcone snapshot", () => {
   });
 
   it.each([
-    ["without a zone", undefined, 1],
-    ["with a zone", "eu-a", 2],
-  ])("exports a node %s in a format that can be restored", (_, zone, format) => {
+    ["without a zone", undefined],
+    ["with a zone", "eu-a"],
+  ])("exports a node %s in a format that can be restored", (_, zone) => {
     const [path, out, back] = [fresh(), `${fresh()}.snapshot`, fresh()];
     const row = { n: 3, virtualNodes: 150, w: 2, ...(zone && { zone }) };
     makeDataDirectory(path, 10, [{ module: "node", table: "self", key: "ring", row }]);
     snapshotStopped(path, { out }, new Schema(builtInModules));
     const bytes = readFileSync(out);
-    expect(bytes.readUInt32LE(8)).toBe(format);
-    expect(bytes.equals(readFileSync(join(path, "snapshots", "000000000010.snapshot")))).toBe(format === 1);
+    expect(bytes.readUInt32LE(8)).toBe(2);
+    expect(bytes.equals(readFileSync(join(path, "snapshots", "000000000010.snapshot")))).toBe(true);
     const printedFlags = (dataDir: string, ...more: string[]) =>
       /--data-dir=\S+(.*)/.exec(lightcone("restore", out, dataDir, ...more).stdout)![1];
     expect(printedFlags(back)).toBe(zone ? ` --zone=${zone}` : "");

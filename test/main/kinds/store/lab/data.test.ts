@@ -106,10 +106,8 @@ describe("sendData", () => {
     });
   });
 
-  it.each([
-    ["in its field", { message: "A sentence.", shortfall: { kind: "replicas", lower: "w" } }],
-    ["from an earlier release", { message: "The put had 1 of 2 durable copies (w) within 2000 ms." }],
-  ])("a shortfall is passed on %s", async (_, said) => {
+  it("a shortfall is passed on", async () => {
+    const said = { message: "A sentence.", shortfall: { kind: "replicas", lower: "w" } };
     const target = await replying(504, { error: { code: "timed_out", definite: false, ...said } });
     await expect(sendData(target, put)).rejects.toMatchObject({
       shortfall: { kind: "replicas", lower: "w" },

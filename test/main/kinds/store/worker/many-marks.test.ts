@@ -1,7 +1,6 @@
 /** Real nodes with a key that has so many marks that they are logged and sent as deltas. */
 import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
 import { eventually, patient, TestCluster, type TestNode } from "../../../worker/cluster.ts";
-import { previousRelease, unpackRelease } from "../../../worker/old/release.ts";
 import { Subscriber } from "./subscriber.ts";
 
 let cluster: TestCluster;
@@ -28,32 +27,19 @@ async function put(nodes: readonly TestNode[], first: number, last: number): Pro
   return repeated;
 }
 
-it("retries are recognised after an upgrade and a kill, and an earlier release reads a snapshot but no delta", async () => {
-  const old = { ...single, entry: unpackRelease(cluster.root, previousRelease) };
-  let node = await cluster.start("node-1", old);
-  await put([node], 1, 35);
+it("retries are recognised after a kill, from deltas and from a snapshot", async () => {
+  let node = await cluster.start("node-1", single);
+  await put([node], 1, 40);
   await node.signal("SIGKILL");
-  node = await cluster.restart(node, single);
-  expect(await put([node], 1, 40)).toBe(35);
-  await node.signal("SIGKILL");
-
-  const refusing = cluster.spawn(node.id, node.port, old);
-  expect((await refusing.exit).code).not.toBe(0);
-  await eventually("the reason", () => refusing.stderr.includes("module kv are of version 2"));
-
   node = await cluster.restart(node, single);
   expect(await put([node], 1, 42)).toBe(40);
   await node.request("POST", "/api/v1/snapshot");
   await node.signal("SIGKILL");
-  expect(await put([await cluster.restart(node, old)], 1, 42)).toBe(42);
+  expect(await put([await cluster.restart(node, single)], 1, 42)).toBe(42);
 });
 
-it("every replica gets all marks, also one of an earlier release", async () => {
-  const flags = [patient, "--request-timeout=20s"];
-  const nodes = await cluster.startMany(2, { flags });
-  const entry = unpackRelease(cluster.root, previousRelease);
-  nodes.push(await cluster.start("node-3", { flags: [...flags, `--seed-node=${nodes[0]!.address}`], entry }));
-  await cluster.allAlive(nodes);
+it("every replica gets all marks", async () => {
+  const nodes = await cluster.startMany(3, { flags: [patient, "--request-timeout=20s"] });
   await put(nodes, 1, 45);
   for (const node of nodes) {
     const { body } = await node.request("GET", "/api/v1/tables/kv/keys");

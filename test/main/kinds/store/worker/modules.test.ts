@@ -8,7 +8,6 @@ import { paste } from "../../../../docs/paste.ts";
 import { itRunsItsBlocks } from "../../../../docs/runs-its-blocks.ts";
 import { manual, stock, stock2 } from "../../../../shared/kinds/store/tables/user/modules.ts";
 import { eventually, freePort, patient, TestCluster, type TestNode } from "../../../worker/cluster.ts";
-import { unpackRelease } from "../../../worker/old/release.ts";
 import { inProcess } from "../../../../command/in-process.ts";
 
 /** A leader without its followers goes on logging calls, however slow the machine is. */
@@ -124,18 +123,14 @@ it("a cluster upgrades a module, also on nodes that missed calls or were left be
   expect(await left(back, "eventual")).toBe(own);
 });
 
-it("nodes with other modules are refused, those of an earlier release too", async () => {
+it("nodes with other modules are refused", async () => {
   const node = await cluster.start("node-1", { flags: [moduleFlag(stock)] });
   const flags = [`--seed-node=${node.address}`];
   const plain = cluster.spawn("node-2", await freePort(), { flags });
-  const old = cluster.spawn("node-3", await freePort(), { flags, entry: unpackRelease(cluster.root) });
   const sentence =
     /node-2 runs with --module=none and node-1 with --module=stock@1#\w{12}: all nodes of a cluster/;
   await eventually("node-2 to be refused", () => sentence.test(plain.stderr));
-  await eventually("node-3 to be refused", () =>
-    `${old.stderr}${node.stderr}`.includes("node-3 runs with --module=none"),
-  );
-  expect(Object.keys(await node.beliefs())).not.toContain("node-3");
+  expect(Object.keys(await node.beliefs())).not.toContain("node-2");
 });
 
 it("the manual's scenario holds in the simulator, in a hunt and on real nodes, and a bug violates it", () => {

@@ -160,7 +160,6 @@ describe("a live cluster of real servers", () => {
 
     const record = join(lab.dataDir, "nodes", name, "cluster.json");
     const text = readFileSync(record, "utf8");
-    expect(JSON.parse(text)).toMatchObject({ format: 4 });
     writeFileSync(record, text.replace('"word": "boss"', '"word": "hand"'));
     await expect(lab.call("cluster.resume", { cluster: name })).rejects.toThrow("{settings.word=hand}");
     writeFileSync(record, text);

@@ -76,7 +76,7 @@ it("fits the longest messages into frames, although JSON escapes each of their l
   expect(expectToArrive([of(128), of(72), of(128), of(128), of(128), of(1_000)])).toBe(5);
 });
 
-it("leaves a message whole when it has a new field, or when the peer is of an earlier release", () => {
+it("leaves a message whole when it has a new field, or when the peer lacks its form", () => {
   expect(compact({ ...copy, body: { ...copy.body, future: 1 } as never })).toBeNull();
   expect(compact(copy, 0)).toBeNull();
 });

@@ -71,18 +71,18 @@ it("names an owner that does not answer, and keeps its keys", () => {
   expect(cluster.replica("node-1").keys.size).toBe(10);
 });
 
-it("takes no answer of an earlier version for a confirmation", () => {
+it("takes no response of anti-entropy for a confirmation", () => {
   const cluster = grownToTwo(10);
   const owner = cluster.replica("node-2");
   const step = owner.step.bind(owner);
-  // An earlier version does not know the field, and answers as it does in anti-entropy.
+  // Without the field, the owner responds as it does in anti-entropy.
   owner.step = (input, now) => {
     if (input.kind === "message") Reflect.deleteProperty(input.envelope.body, "cleanup");
     return step(input, now);
   };
   const { obstacles } = cleanUp(cluster, "node-1");
   expect(cluster.replica("node-1").keys.size).toBe(10);
-  expect([...obstacles]).toEqual([["node-2", "earlier_version"]]);
+  expect([...obstacles]).toEqual([["node-2", "no_answer"]]);
 });
 
 it.each([

@@ -60,8 +60,6 @@ export class Cluster {
   durability: LogDurability = "synced";
   virtualNodes = 150;
   zones: Record<string, string | undefined> = {};
-  /** Fields that messages lose on their way, as if an earlier release had sent them. */
-  unknownFields: readonly string[] = [];
   /** Changes each message on its way, for the same purpose. */
   rewrite = (body: MessageBody): MessageBody => body;
   readonly #quorum: Quorum;
@@ -273,15 +271,11 @@ export class Cluster {
     const isCut = this.#cut.has(`${from}>${target}`) || this.#lost === `${envelope.body.kind} ${target}`;
     if (target && isCut) lost(target);
     else if (machine?.replica) {
-      const unknown = Object.fromEntries(this.unknownFields.map((name) => [name, undefined]));
       // Over the wire nothing keeps its identity.
       this.#step(target!, {
         kind: "message",
         envelope: JSON.parse(
-          JSON.stringify({
-            ...envelope,
-            body: { ...this.rewrite(envelope.body as MessageBody), ...unknown },
-          }),
+          JSON.stringify({ ...envelope, body: this.rewrite(envelope.body as MessageBody) }),
         ) as Envelope<MessageBody>,
       });
     } else {

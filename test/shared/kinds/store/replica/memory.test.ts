@@ -34,21 +34,12 @@ describe("eventual keys", () => {
     },
   );
 
-  it("are refused by a full owner, in a form that earlier releases can answer", () => {
+  it("are refused by a full owner, also through another node", () => {
     const { cluster, setLevel } = started(2, { n: 1, r: 1, w: 1 });
     const [owner] = cluster.replica("node-1").owners(fresh);
     const other = cluster.up.find((node) => node !== owner)!;
     setLevel(owner!, "no-writes");
     expect(cluster.ask(other, put())).toMatchObject(refused);
-    const sent = cluster.input(other, {
-      kind: "request",
-      id: asRequestId("r"),
-      request: { kind: "data", ...put() },
-    });
-    const { messages } = cluster.input(owner!, { kind: "message", envelope: sent.messages[0]!.envelope });
-    expect(messages[0]!.envelope.body).toMatchObject({
-      outcome: { error: { code: "too_large", definite: true } },
-    });
   });
 
   it("are still copied to a node that refuses clients", () => {

@@ -105,24 +105,11 @@ describe("a restored node", () => {
     expectValues(cluster, [key], ["v"]);
   });
 
-  it("hears of purges whose messages had no number", () => {
-    const cluster = filled(3);
-    const backup = backUp(cluster, "node-3");
-    cluster.unknownFields = ["purges"];
-    purge(cluster);
-    cluster.unknownFields = [];
-    cluster.kill("node-2");
-    restore(cluster, "node-3", backup);
-    cluster.run(15_000);
-    cluster.start("node-2");
-    expectUnharmed(cluster);
-  });
-
-  it.each(["this release", "0.9.0"])("hears of purges during a rollback to 0.8.0 from %s", (release) => {
+  it.each(["0.10.7", "0.9.0"])("hears of purges during a rollback to 0.8.0 from %s", (release) => {
     const cluster = filled(3);
     const backup = backUp(cluster, "node-3");
     purge(cluster);
-    // The history of this release covers the purged writes, so only its checksum shows the purge.
+    // The history of 0.10.7 covers the purged writes, so only its checksum shows the purge.
     const { writes } = backUp(cluster, "node-1").purges!;
     const purges = {
       last: 1,
@@ -146,26 +133,6 @@ describe("a restored node", () => {
     cluster.kill("node-1");
     cluster.start("node-1");
     expect(backUp(cluster, "node-1").purges).toEqual(purges);
-  });
-
-  // test/main/worker/procedures/last-copies.ts has both cases with the real releases.
-  it("assumes a missed purge if its peers cannot report one", () => {
-    const cluster = filled(3);
-    const backup = backUp(cluster, "node-3");
-    purge(cluster);
-    cluster.unknownFields = ["purges"];
-    cluster.rewrite = (body) => (body.kind === "TOPOLOGY_ACK" && body.of === 0 ? { ...body, of: -1 } : body);
-    restore(cluster, "node-3", backup);
-    expectUnharmed(cluster);
-    expect(cluster.replica("node-3").startReport).toMatchObject({ isPurgeAssumed: true });
-  });
-
-  it("assumes no purge if its peers of 0.9.0 report none", () => {
-    const cluster = filled(3);
-    cluster.unknownFields = ["purges"];
-    restore(cluster, "node-3", backUp(cluster, "node-3"));
-    cluster.settle(3);
-    expect(cluster.replica("node-3").startReport).toMatchObject({ oldKeys: "kept" });
   });
 
   it("hears of purges from before an upgrade", () => {

@@ -165,20 +165,6 @@ describe("a recovery", () => {
     expect(cluster.order("node-2", recover)).toMatchObject(refusedWith("another recovery"));
     expect([first().ok, cluster.get("node-1", "balance")]).toEqual([true, "100"]);
   });
-
-  it("is refused beside a node of version 0.1.0 that has data", () => {
-    const cluster = StrongCluster.founded(3);
-    cluster.restart("node-3");
-    const { charter, groups } = cluster.replica("node-3").strong;
-    const answers = [
-      { node: asNodeId("node-3"), charter, hasData: true, copies: groups.map(copyOf) },
-      { node: asNodeId("node-1"), charter, hasData: true },
-    ];
-    expect(planRecovery({ charter: charter!, answers, silent: [], wall: 0 })).toEqual({
-      next: null,
-      text: expect.stringContaining("Upgrade or stop node-1 first."),
-    });
-  });
 });
 
 /** node-1 has k. "other" belongs to another cluster, which was recovered once. */
