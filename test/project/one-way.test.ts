@@ -37,7 +37,6 @@ const ways: readonly Way[] = [
     pattern: new RegExp(matchesProse.join("|")),
     instead: "a typed field, which is set where the words are chosen",
     except: {
-      "shared/old-sentences.ts": "the place for nodes and recordings of earlier releases",
       "shared/trace/upgrade.ts": "the place for recordings of earlier releases",
       "shared/explain/failure.ts": "a report without the index of its result has only its text",
       "shared/checks/own/invariants.ts": "messages of a user's check",
