@@ -17,8 +17,8 @@ export const recoveryStores: readonly BrokenStore[] = [
     edits: [
       of(
         "settle",
-        "  writeSnapshot(snapshots, schema, tables, {",
-        "  const opened = source.setAside(position);\n  writeSnapshot(snapshots, schema, tables, {",
+        "  writeSnapshot(snapshots, tables, {",
+        "  const opened = source.setAside(position);\n  writeSnapshot(snapshots, tables, {",
       ),
       of("settle", "  const opened = source.setAside(position);\n  lines.push(", "  lines.push("),
     ],
