@@ -185,7 +185,8 @@ async function write(history: History, storage: string, name: string, cluster: T
   pack(cluster.root, { nodes: ids, flags, clients: clients.state, orders: stored, visits: 2 }, name);
 }
 
-using _ports = await holdPorts();
+// They stay reserved until this process ends.
+await holdPorts();
 for (const [title, history] of Object.entries(histories)) {
   if (version.localeCompare(history.since, "en", { numeric: true }) < 0) continue;
   for (const storage of history.storage) {

@@ -1,4 +1,5 @@
 /** Each procedure of ./last-copies.ts once, on real processes. */
+import { rmSync } from "node:fs";
 import { expect, it } from "vitest";
 import { lastCopies, onlyReplica } from "./last-copies.ts";
 import type { Procedure } from "./procedures.ts";
@@ -12,13 +13,17 @@ it.each(Object.entries<Procedure>(lastCopies))(
   },
 );
 
+/** As if a start had discarded the disk. The oracle reads it before the first start, and would excuse a `wipe`. */
+const discard: Procedure["run"] = async (operator, id) => {
+  await operator.kill(id);
+  await operator.start([id]);
+  await operator.kill(id);
+  rmSync(operator.node(id).dataDir, { recursive: true });
+  await operator.start([id]);
+};
+
 it("finds the keys that are lost with the disk of their only replica", async () => {
-  const run: Procedure["run"] = async (operator, id) => {
-    await operator.kill(id);
-    operator.wipe(id);
-    await operator.start([id]);
-  };
-  const found = await runProcedures(onlyReplica, [{ run }]);
+  const found = await runProcedures(onlyReplica, [{ run: discard }]);
   expect(found).toContainEqual(expect.stringMatching(/^missing: /));
   expect(found).toContainEqual(expect.stringMatching(/^neither served nor set aside: /));
 });
