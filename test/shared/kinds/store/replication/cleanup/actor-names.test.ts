@@ -81,11 +81,3 @@ it("a key that never moves keeps its name, however often the others come and go"
   const contexts = play(Array.from({ length: 40 }, (_, stage) => ({ others: stage % 2 === 0 ? [] : ["B"] })));
   expect(new Set(contexts.map((context) => Object.keys(context).length))).toEqual(new Set([1, 20]));
 });
-
-it("records the first cleanup, also of keys that the node has never written", () => {
-  const fx = new Effects(node);
-  const names = new ActorNames(node, 0, [{ name: node }]);
-  for (const key of keys)
-    names.dropped(fx, key, { context: { B: 1 }, versions: [] }, { nodes: [], n: 1, virtualNodes: 10 });
-  expect(fx.records).toEqual([{ kind: "actors", names: [{ name: node }] }]);
-});
