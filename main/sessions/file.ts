@@ -49,7 +49,6 @@ import {
   type SessionMeta,
 } from "./validate.ts";
 import { isChecksumValid, writeChecksum } from "./checksum.ts";
-import { detailOf } from "../../shared/events/typed.ts";
 
 export type { SessionMeta };
 
@@ -154,7 +153,7 @@ export class SessionFile {
     closeSync(openSync(path, "wx", ownMode));
     return SessionFile.#record(path, (db) => {
       db.exec(schema);
-      writeMeta(db, { version: "1", ...meta, createdAt: String(meta.createdAt) });
+      writeMeta(db, { version: String(traceVersion), ...meta, createdAt: String(meta.createdAt) });
       if (source !== null) writeMeta(db, { source: JSON.stringify(source) });
       return meta;
     });
@@ -357,8 +356,6 @@ export class SessionFile {
         (count === 1 ? this.#insert : this.#insertMany).run(...valuesOf(recorded, from, count));
         from += count;
       }
-      if (events.some((event) => detailOf(event, "cluster").joined !== undefined))
-        writeMeta(this.#db, { version: String(traceVersion) });
       this.#db.exec("COMMIT");
     } catch (error) {
       if (this.#db.inTransaction) this.#db.exec("ROLLBACK");

@@ -10,8 +10,8 @@ import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../ids.ts";
 
 /**
- * The newest format of a session file. Raise it when a reader of the old schema would be wrong. Format 2 is only for
- * joined clusters, whose lanes have gaps. All other sessions are written in format 1, which earlier versions can open.
+ * The format of a session file. Raise it when a reader of the old schema would be wrong. Format 1 has the same tables,
+ * but no gaps in its lanes, as a joined cluster has.
  */
 export const traceVersion = 2;
 
