@@ -37,7 +37,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: hunt
-          image: lightcone:0.10.7
+          image: lightcone:0.10.8
           args:
             - hunt
             # Keep this second: kustomization.yaml sets its number.
