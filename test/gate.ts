@@ -64,6 +64,7 @@ export const inProcessFiles: readonly string[] = filesIn({
   "main/worker/peers": "frames",
   "main/worker/peers/compact": "envelopes",
   promises: "page promises zone-storms",
+  "promises/releases": "upgrade-steps",
 });
 
 /**
@@ -86,7 +87,8 @@ export const listedFiles: readonly string[] = filesIn({
   "main/kinds/system/lab": "live-lab",
   "main/lab": "contract lab resume",
   "main/lab/joined": "join",
-  "main/scenario": "real-run",
+  "main/scenario": "real-run standstill",
+  "main/transfer": "added-slides",
   "main/web": "real-lab",
   "main/worker":
     "after-damage durability every-instant host lifecycle node refused-places stopping stores vanishing",
@@ -96,6 +98,8 @@ export const listedFiles: readonly string[] = filesIn({
   "main/worker/peers": "strangers",
   "main/worker/tls": "tls",
   packaging: "npm-package",
+  "promises/releases": "releases",
+  "promises/releases/verdicts": "verdicts",
   "renderer/base": "dialog.browser",
   "renderer/cluster": "zones.browser",
   "renderer/controls": "chosen-node.browser forms.browser lab-bar.browser requests.browser",
