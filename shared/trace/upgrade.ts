@@ -84,8 +84,8 @@ function missingFields(
   if (name === "raft-request" && lacks("type")) return typeOf(event, types);
   if (name === "move" && lacks("isOnRing")) return ringPlaceOf(event);
   if (name === "misbehaved" && lacks("headline")) return headlineOf(event);
-  if (name === "answer-lost" && lacks("isUnnamed") && detail["request"] === "a request")
-    return { isUnnamed: true };
+  // Up to 0.9.0, only this placeholder tells that the lab could not read the request that a loss has hit.
+  if (detail["request"] === "a request" && !lacks("loss") && lacks("isUnnamed")) return { isUnnamed: true };
   return undefined;
 }
 

@@ -162,7 +162,7 @@ it.each([
   ["a request", null],
   ["SET", "SET"],
 ])("a lost response of 0.9.0 to “%s” has the request %s", (request, name) => {
-  expect(lostRequestOf(serversWith("answer-lost", { request }).at(-1)!)).toBe(name);
+  expect(lostRequestOf(serversWith("answer-lost", { loss: 1, request }).at(-1)!)).toBe(name);
 });
 
 it("the headline of a crash in 0.9.0 is its first sentence", () => {
