@@ -1,6 +1,7 @@
 /**
  * Sessions that once showed a bug, as their commands and waits in ./stored. Unlike a seed, such a file stays the same
- * session when a generator changes. To add one, call `storeSession` once with the lab of the failing session.
+ * session when a generator changes. `./main.ts SEED --store` adds one, and so does `storeSession` for any other
+ * driven lab. Then name the file after its bug.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -8,7 +8,6 @@
  */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { randomBytes } from "node:crypto";
 import {
   existsSync,
   globSync,
@@ -20,6 +19,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { noise } from "../../../noise.ts";
 import { eventually, patient, TestCluster, type TestNode } from "../cluster.ts";
 import { Clients, conflicts } from "../procedures/clients.ts";
 import { archivesFolder, holdPorts, order, pack, ports, visits } from "./folders.ts";
@@ -119,7 +119,7 @@ const histories: Readonly<Record<string, History>> = {
       const [node] = stage.nodes as [TestNode];
       // The log will begin among these writes, so it lacks the base of the next delta.
       for (let index = 0; index < 60; index++)
-        await node.put(`filler-${index}`, randomBytes(300).toString("hex"));
+        await node.put(`filler-${index}`, noise(300 * (index + 1)).toString("hex", 300 * index));
       assert.equal((await order(node, "after-the-filler")).status, 200);
       await snapshot(stage);
       await node.put("between the snapshots", "v");
