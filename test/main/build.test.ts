@@ -173,9 +173,9 @@ describe("a checkout with one changed file", () => {
   const modules = join(checkout, "node_modules");
   beforeAll(() => {
     renameSync(modules, `${modules}.real`);
-    mkdirSync(join(modules, "vite"), { recursive: true });
-    writeFileSync(join(modules, "vite", "package.json"), JSON.stringify({ bin: "copy.mjs" }));
-    writeFileSync(join(modules, "vite", "copy.mjs"), copyingCommand);
+    mkdirSync(join(modules, "vite", "bin"), { recursive: true });
+    writeFileSync(join(modules, "vite", "package.json"), JSON.stringify({ type: "module" }));
+    writeFileSync(join(modules, "vite", "bin", "vite.js"), copyingCommand);
     started();
     return () => {
       rmSync(modules, { recursive: true });

@@ -45,7 +45,8 @@ it("is small, and has its licences and no source maps", () => {
 
 /** The recordings of real servers are loaded only for their lessons, and are judged in the page. */
 async function expectRecordedLessons(page: Page, requests: readonly string[]): Promise<void> {
-  const loaded = () => requests.filter((url) => url.includes("/recorded-"));
+  // The chunk of renderer/site/recorded.ts, with its hash.
+  const loaded = () => requests.filter((url) => /\/recorded-[\w-]{8}\.js$/.test(url));
   expect(loaded()).toEqual([]);
   for (const id of recordedLessons.map((file) => file.replace(".yaml", "")))
     expect(await play(page, id)).toMatchObject({ world: "recorded", verdict: { verdict: "holds" } });
