@@ -13,7 +13,7 @@ export async function runCommandLine(): Promise<void> {
   for (const stream of [process.stdout, process.stderr])
     stream.on("error", (error) => cannotWrite(stream, error));
   const args = process.argv.slice(2);
-  noteSecrets(args, ownVariables(process.env));
+  await noteSecrets(args, ownVariables(process.env));
   try {
     if (args[0] === testLabFlag && process.connected) {
       const { serveTest } = await import("./test-lab/serve.ts");

@@ -16,7 +16,8 @@ export async function lightconeProgram(args?: readonly string[]): Promise<Comman
   const program = new Command("lightcone")
     .version(packageJson.version)
     .hook("preSubcommand", async (program, command) => {
-      if (command.name() === "node") (await import("../worker/command.ts")).prepareProcess(program.args);
+      if (command.name() === "node")
+        await (await import("../worker/command.ts")).prepareProcess(program.args);
       refuseUnreadable(command, program.args);
       if (command.name() === "lab") refuseWhatNpmKept(command);
     })

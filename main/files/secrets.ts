@@ -8,7 +8,6 @@
  */
 import { existsSync, statSync } from "node:fs";
 import { userPath } from "./path.ts";
-import { readText } from "./text.ts";
 
 /** Messages shorten, split and escape what they quote. So any piece of a secret is hidden that has this length. */
 const pieceLength = 12;
@@ -38,16 +37,16 @@ const pieces = new Set<string>();
 const lengths = new Set<number>();
 
 /** Call it before any database is open: closing a file releases all locks that the process has on it. */
-export function noteSecrets(
+export async function noteSecrets(
   args: readonly string[],
   variables: Readonly<Record<string, string | undefined>>,
-): void {
+): Promise<void> {
   const flags = args.map((word, at): [string, string] => {
     const [, name, value] = /^(--?\w[\w-]*)=(.*)$/s.exec(word) ?? [];
     return name === undefined ? [/^--?\w[\w-]*$/.exec(args[at - 1] ?? "")?.[0] ?? "", word] : [name, value!];
   });
   for (const [name, value = ""] of [...flags, ...Object.entries(variables)]) {
-    for (const secret of secretsOf(name, value.trim())) {
+    for (const secret of await secretsOf(name, value.trim())) {
       const length = Math.min(secret.length, pieceLength);
       lengths.add(length);
       for (let at = 0; at + length <= secret.length; at++)
@@ -88,15 +87,15 @@ export function isPath(value: string): boolean {
   );
 }
 
-function secretsOf(name: string, value: string): string[] {
+async function secretsOf(name: string, value: string): Promise<string[]> {
   if (!isPath(value)) {
     if (publicName.test(name) || outputOfCommit.test(`${name}=${value}`)) return [];
     return secretName.test(name) && isDistinct(value) ? [value] : secretsByForm(value);
   }
-  if (/(secret|token).file$/i.test(name)) return [contentsOf(value)].filter(isDistinct);
+  if (/(secret|token).file$/i.test(name)) return [await contentsOf(value)].filter(isDistinct);
   // The readers of keys and of tokens files quote nothing, and a node keeps no tokens in its memory.
   if (secretName.test(name)) return [];
-  const text = contentsOf(value);
+  const text = await contentsOf(value);
   return /^[\w+/=-]+$/.test(text) ? secretsByForm(text) : matchesOf(text, [privateKey, tokenOfLine]);
 }
 
@@ -119,12 +118,15 @@ const isRandom = (word: string) =>
   (/\d/.test(word) && !hostInCapitals.test(word) && word.replaceAll(/[^A-Z]/g, "").length * 6 >= word.length);
 
 /** Empty unless it is a small text. A pipe or a descriptor can be read only once. */
-function contentsOf(written: string): string {
+async function contentsOf(written: string): Promise<string> {
   try {
     const path = userPath(written);
     const stats = statSync(path);
     const isSmallFile = stats.isFile() && stats.size <= fileBytesMax && !path.startsWith("/dev/");
-    return isSmallFile ? readText(path, { bytesMax: fileBytesMax }).trim() : "";
+    if (!isSmallFile) return "";
+    // Every command comes here, and most name no file.
+    const { readText } = await import("./text.ts");
+    return readText(path, { bytesMax: fileBytesMax }).trim();
   } catch {
     // Whoever needs the file says what is wrong with it.
     return "";

@@ -20,7 +20,7 @@ enableCompileCache();
 const { nodeCommand, prepareProcess } = import.meta.filename.endsWith(".ts")
   ? await loadSources()
   : loadBuilt();
-prepareProcess(process.argv.slice(2));
+await prepareProcess(process.argv.slice(2));
 // Set explicitly: in a process of Electron's, commander would parse the arguments as those of a packaged application.
 await nodeCommand().name("lightcone node").parseAsync(process.argv, { from: "node" });
 

@@ -32,8 +32,8 @@ function chooseLogFormat(args: readonly string[]): void {
 }
 
 /** `args` are the words of the command line. */
-export function prepareProcess(args: readonly string[]): void {
-  noteSecrets(args, ownVariables(process.env));
+export async function prepareProcess(args: readonly string[]): Promise<void> {
+  await noteSecrets(args, ownVariables(process.env));
   chooseLogFormat(args);
   // Rejections that nobody handles arrive here too.
   process.on("uncaughtException", (error: unknown) => endWith(describeCrash(error)));

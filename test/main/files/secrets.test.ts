@@ -12,7 +12,7 @@ afterEach(() => void vi.resetModules());
 
 async function said(args: string[], message: string, variables = {}): Promise<string> {
   const { noteSecrets, withoutSecrets } = await import("../../../main/files/secrets.ts");
-  noteSecrets(args, variables);
+  await noteSecrets(args, variables);
   return withoutSecrets(message);
 }
 
