@@ -34,9 +34,6 @@ export const flagsAgainstJoin = [
 /** Says that `lightcone lab` has started the application, so that somebody reads what it prints. */
 export const terminalFlag = "--from-terminal";
 
-/** Says that the lab was started with --no-open. A script may rely on nodes that keep all their keys. */
-export const scriptFlag = "--for-script";
-
 /** The application sends this to `lightcone lab` when its window has drawn the lab. */
 export const drawnMessage = "drawn";
 

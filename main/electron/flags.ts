@@ -18,7 +18,7 @@ import { userPath } from "../files/path.ts";
 import { clusterConsistencies, parseMergeFile } from "../kinds/hosts.ts";
 import type { LabOptions } from "../lab/lab.ts";
 import { joinParamsOf } from "../lab/joined/flags.ts";
-import { clusterFlags, flagsAgainstJoin, scriptFlag, terminalFlag } from "./flag-names.ts";
+import { clusterFlags, flagsAgainstJoin, terminalFlag } from "./flag-names.ts";
 
 export interface DesktopFlags extends Omit<LabOptions, "workerEntry" | "version"> {
   /** Whether a flag asks for a cluster, which then starts beside any files that are opened. */
@@ -142,7 +142,7 @@ export function readFlags(args: string[], defaultDataDir: string): DesktopFlags 
     }),
     pace,
     opsPerSecond: load,
-    autoCleanup: !args.includes(scriptFlag),
+    autoCleanup: true,
     dataDir: resolve(userPath(dataDir ?? defaultDataDir)),
     merges: Object.fromEntries(merge.map(({ name, path }) => [name, resolve(userPath(path))])),
     clockStore,

@@ -52,7 +52,7 @@ export interface ClusterOptions {
   readonly dataDir: DataDir;
   readonly sessions: Sessions;
   /** Operations per second of the load. When absent, the usual load of the pace; when 0, none. */
-  readonly opsPerSecond?: number | undefined;
+  readonly opsPerSecond: number;
   readonly loadTo?: LoadTargets | undefined;
   /** For a run: what its scenario sets beyond the cluster. */
   readonly scenario?: ScenarioConditions | undefined;

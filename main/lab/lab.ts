@@ -40,7 +40,6 @@ import { SqlQueries } from "../sessions/sql/queries.ts";
 import { createTransfers, type Transfers } from "./transfers.ts";
 import { loadSqlite } from "../storage/sqlite-binary.ts";
 import { isAlgorithmFile } from "../../shared/text/code-file.ts";
-import { usualLoad } from "../../shared/lab/pacer.ts";
 
 /** `nodes`, `kind`, `settings`, `preset`, `clientsAt` and the zones are those of the first cluster. */
 export interface LabOptions extends Pick<
@@ -53,7 +52,7 @@ export interface LabOptions extends Pick<
   readonly consistency?: string | undefined;
   /** Whether the nodes of the first cluster clean up by themselves, if they are the store's. */
   readonly autoCleanup?: boolean | undefined;
-  /** Operations per second of a light load. When absent, the usual load of the pace; when 0, none. */
+  /** Operations per second of a light load. None when absent. */
   readonly opsPerSecond?: number | undefined;
   /** Pace until somebody changes it; real speed when absent. */
   readonly pace?: Pace;
@@ -176,7 +175,7 @@ class RunningLab implements Lab {
       dataDir: this.#dataDir,
       sessions: this.#sessions,
       backendFor: options.backendFor ?? ((settings) => backendFor(settings, options.workerEntry)),
-      opsPerSecond: options.opsPerSecond,
+      opsPerSecond: options.opsPerSecond ?? 0,
       pace: () => this.#started?.tempo.pace ?? options.pace ?? "real",
       clockStore: options.clockStore ?? "sqlite",
       storage: options.storage ?? {},
@@ -336,9 +335,8 @@ class RunningLab implements Lab {
   }
 
   #state(): LabState {
-    const { version, pace = "real" } = this.#options;
+    const { version, pace = "real", opsPerSecond: startLoad = 0 } = this.#options;
     const { state: studio } = this.#studio;
-    const startLoad = this.#options.opsPerSecond ?? usualLoad[this.#cluster?.tempo.pace ?? pace];
     const own = { studio, ...this.#continuation.state, ...(startLoad > 0 && { startLoad }) };
     if (this.#cluster !== null) return { ...this.#cluster.state(version), ...own };
     // Windows find the data directory by the path of the session.

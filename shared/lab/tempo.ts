@@ -9,8 +9,8 @@ import type { LabRecorder } from "./types.ts";
 export interface TempoOptions extends Omit<LoadOptions, "isSlow"> {
   /** Takes effect with `begin`. */
   readonly pace: Pace;
-  /** Operations per second of the load. When absent, the usual load of the pace; when 0, none. */
-  readonly opsPerSecond: number | undefined;
+  /** Operations per second of the load; 0 for none. */
+  readonly opsPerSecond: number;
   readonly loadTo: LoadTargets | undefined;
   readonly pacer: Pacer;
   /** Gives it to the nodes, also to those that start later. Resolves when the running ones have it. */
@@ -62,7 +62,7 @@ export class Tempo {
   /** Call it when the cluster is ready, because a cluster forms at real speed and without a load. */
   async begin(): Promise<void> {
     if (this.#pace === "slow") await this.#keepPace();
-    const { opsPerSecond = usualLoad[this.#pace], loadTo: to = "running" } = this.#options;
+    const { opsPerSecond, loadTo: to = "running" } = this.#options;
     const hasLoad = isAble(this.#options.backend.kind.state.features, "load");
     if (hasLoad && opsPerSecond > 0 && !this.#isClosed) this.setLoad({ running: true, opsPerSecond, to });
   }

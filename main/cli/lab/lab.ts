@@ -14,7 +14,7 @@ import { bytesOf } from "../../../shared/contract/tidy.ts";
 import { isAlgorithmFile } from "../../../shared/text/code-file.ts";
 import { messageOf, plural } from "../../../shared/text/phrases.ts";
 import { bytesText } from "../../../shared/text/size.ts";
-import { clusterFlags, flagsAgainstJoin, scriptFlag, terminalFlag } from "../../electron/flag-names.ts";
+import { clusterFlags, flagsAgainstJoin, terminalFlag } from "../../electron/flag-names.ts";
 import { desktopObstacle, electronBinary, fetchElectron, launchElectron } from "../../electron/locate.ts";
 import { drawMsMax, watchWindow, type WindowOutcome } from "../../electron/watch-window.ts";
 import { addCredentialFlags, type CredentialFlags } from "../../http/credentials.ts";
@@ -31,7 +31,6 @@ import {
   zoneLatencyFlagSchema,
   zonesFlagSchema,
 } from "../../../shared/lab/flags.ts";
-import { usualLoad } from "../../../shared/lab/pacer.ts";
 import { studio } from "../../studio/studio.ts";
 import { isClosedToBrowsers } from "../../lab/processes/closed-ports.ts";
 import { type ListenAddress, listenAddresses, usualAddress, type WebHost } from "../../web/host.ts";
@@ -78,7 +77,7 @@ interface LabOptions extends StorageSettings, CredentialFlags {
   allowCode?: boolean;
   join?: string[];
   pace?: Pace;
-  load?: number;
+  load: number;
 }
 
 interface LabFlags extends LabOptions {
@@ -221,17 +220,18 @@ export function labCommand(version: string): Command {
     .addOption(
       new Option(
         "--pace <name>",
-        `slow motion, where people can follow a message, or real speed (default: ${withAndWithoutWindow(paceOf)})`,
+        `slow motion, where people can follow a message, or real speed (default: ${paceOf({ open: true })}; ${paceOf({ open: false })} with "--no-open")`,
       ).choices(paces),
     )
     .option(
       "--load <number>",
-      `operations per second of the background load that starts with the cluster, 0 for none (default: ${withAndWithoutWindow(startRateOf)})`,
+      "operations per second of the background load that starts with the cluster, 0 for none",
       loadRate,
+      0,
     )
     .option(
       "--no-open",
-      "do not open a browser, or the desktop window unless --host asks for it; also changes the defaults of --pace and --load",
+      "do not open a browser, or the desktop window unless --host asks for it; also changes the default of --pace",
     )
     .addOption(
       new Option(
@@ -446,8 +446,7 @@ function startingFlags(flags: LabFlags): string[] {
   return [
     ...(flags.hasCluster ? cluster : []),
     `--pace=${paceOf(flags)}`,
-    ...(flags.open ? [] : [scriptFlag]),
-    `--load=${startRateOf(flags)}`,
+    `--load=${flags.load}`,
     ...Object.entries(flags.merge).map(([name, path]) => `--merge=${name}=${path}`),
     ...flags.module.map((path) => `--module=${resolve(path)}`),
     `--clock-store=${flags.clockStore}`,
@@ -457,19 +456,8 @@ function startingFlags(flags: LabFlags): string[] {
   ];
 }
 
-type TempoFlags = Pick<LabFlags, "pace" | "load" | "open">;
-
 /** With --no-open, a program probably uses the lab, and it should not have to wait for slow motion. */
-const paceOf = ({ pace, open }: TempoFlags): Pace => pace ?? (open ? "slow" : "real");
-
-/** A person gets a quiet lab. A program gets the usual load of the pace, which is what undefined stands for. */
-const loadOf = ({ load, open }: TempoFlags): number | undefined => load ?? (open ? 0 : undefined);
-
-const startRateOf = (flags: TempoFlags): number => loadOf(flags) ?? usualLoad[paceOf(flags)];
-
-/** A default, for the help. */
-const withAndWithoutWindow = (valueOf: (flags: TempoFlags) => string | number): string =>
-  `${valueOf({ open: true })}; ${valueOf({ open: false })} with "--no-open"`;
+const paceOf = ({ pace, open }: Pick<LabFlags, "pace" | "open">): Pace => pace ?? (open ? "slow" : "real");
 
 async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
   assertCanAnnounce(flags.dataDir);
@@ -484,9 +472,9 @@ async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
     consistency: flags.consistency,
     zones: flags.zones,
     zoneLatencyMs: flags.zoneLatency,
-    autoCleanup: flags.open,
+    autoCleanup: true,
     pace: paceOf(flags),
-    opsPerSecond: loadOf(flags),
+    opsPerSecond: flags.load,
     merges: flags.merge,
     modules: flags.module.map((path) => resolve(path)),
     clockStore: flags.clockStore,

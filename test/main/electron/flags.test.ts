@@ -1,6 +1,5 @@
 import { expect, it } from "vitest";
 import { labCommand } from "../../../main/cli/lab/lab.ts";
-import { scriptFlag } from "../../../main/electron/flag-names.ts";
 import { isDefaultCluster, readFlags } from "../../../main/electron/flags.ts";
 
 it("the desktop application takes a kind of node with its settings, and adds none of the store's", () => {
@@ -40,9 +39,8 @@ it("drops no flag of lightcone lab without a word", () => {
   expect(dropped.map(({ long }) => long)).toEqual([]);
 });
 
-it("cleanup is automatic, unless the lab was started for a script", () => {
+it("cleanup is automatic", () => {
   expect(readFlags([], "data")).toMatchObject({ autoCleanup: true });
-  expect(readFlags([scriptFlag], "data")).toMatchObject({ autoCleanup: false });
 });
 
 it.each([

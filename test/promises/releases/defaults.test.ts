@@ -8,7 +8,6 @@ import { retainedBytesDefault } from "../../../main/storage/log/dropping.ts";
 import { segmentBytesDefault } from "../../../main/storage/log/file-log-source.ts";
 import { parseLogRetention, parseSegmentSize } from "../../../shared/contract/storage.ts";
 import { usualBounds } from "../../../shared/kinds/algorithm/explore/bounds.ts";
-import { usualLoad } from "../../../shared/lab/pacer.ts";
 import { keyDefaults } from "../../../shared/workloads/key-pool.ts";
 import { inProcess } from "../../command/in-process.ts";
 import { subcommands } from "../../docs/references/commands.ts";
@@ -37,7 +36,6 @@ it.each([
   ["explore --waiting", usualBounds, { waiting: 3 }, "it grows from 3"],
   ["explore --depth", usualBounds, { depth: 50 }, "it grows from 50"],
   ["hunt --seeds", realSeeds, { to: 5 }, "on real processes without --time: 1..5"],
-  ["lab --load", usualLoad, { real: 9 }, '0; 9 with "--no-open"'],
   ["maelstrom test --key-count", keyDefaults, { keyCount: 3 }, "3"],
 ])(
   "another value in the code of %s changes the help, and breaks the surface",

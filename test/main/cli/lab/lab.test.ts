@@ -275,9 +275,9 @@ describe("a running lightcone lab", () => {
     expect(first.stderr).toContain('--zones takes names, so all nodes are in one zone named "3".');
   });
 
-  it("has a load and no cleanup, with --no-open and without --load", () => {
-    expect(loadOf(first)).toMatchObject({ running: true, opsPerSecond: 4 });
-    expect(hasAutoCleanup(first)).toBe(false);
+  it("has no load, and cleans up, also with --no-open", () => {
+    expect(loadOf(first)).toMatchObject({ running: false, ok: 0, failed: 0 });
+    expect(hasAutoCleanup(first)).toBe(true);
   });
 
   it("gives its address to a second start, for whoever has closed the page", () => {
@@ -299,14 +299,11 @@ describe("a running lightcone lab", () => {
 });
 
 describe("the load and the cleanup of lightcone lab", () => {
-  it.each([
-    [["--load", "0"], { running: false }],
-    [["--load", "2.5"], { running: true, opsPerSecond: 2.5 }],
-  ])("with --no-open and %j are %j and off", async (flags, load) => {
-    const lab = new LabCommand(temporaryDir(), ["--nodes", "1", ...flags]);
+  it("are on with --load", async () => {
+    const lab = new LabCommand(temporaryDir(), ["--nodes", "1", "--load", "2.5"]);
     await lab.running();
-    expect(loadOf(lab)).toMatchObject(load);
-    expect(hasAutoCleanup(lab)).toBe(false);
+    expect(loadOf(lab)).toMatchObject({ running: true, opsPerSecond: 2.5 });
+    expect(hasAutoCleanup(lab)).toBe(true);
   });
 
   it.skipIf(skipped(process.platform !== "linux", "every other system would open a browser"))(

@@ -2,16 +2,13 @@
 import assert from "node:assert/strict";
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { connect, LabError } from "lightcone";
 import { lightcone, newFolder, start, subscribe, until, untilReady } from "./lightcone.mjs";
 import { promise } from "./promise.mjs";
 
 const keys = Array.from({ length: 20 }, (_, number) => `k${number}`);
 
-const forScripts = ["--no-open", "--load=0"];
-const forPeople = ["--host=browser", "--pace=real"];
-const opensBrowser = process.platform !== "linux" && "a lab for people would open a browser here";
+const forScripts = ["--no-open"];
 
 async function startLab(context, flags) {
   const words = ["lab", "--nodes=3", `--data-dir=${newFolder()}`, ...flags];
@@ -63,13 +60,10 @@ promise({ page: "library.md", says: "A script can do everything that the window 
 promise(
   { page: "stability.md", says: "`lightcone lab --no-open` is the lab for scripts" },
   async (context) => {
-    const mirror = await mirrorWhileGrowing(context, await startLab(context, forScripts));
-    // A cleanup begins about two seconds after the join. If it is slower, this test only shows less.
-    await sleep(8_000);
-    assert.deepEqual(
-      mirror.gone().map(({ key }) => key),
-      [],
-    );
+    const { lab } = await startLab(context, forScripts);
+    const { pace, load } = await lab.call("lab.state");
+    assert.equal(pace, "real");
+    assert.equal(load.running, false);
   },
 );
 
@@ -77,10 +71,9 @@ promise(
   {
     page: "http-api.md",
     says: 'A change that also has `"cleanup": true` is not a deletion',
-    skip: opensBrowser,
   },
   async (context) => {
-    const started = await startLab(context, forPeople);
+    const started = await startLab(context, forScripts);
     const mirror = await mirrorWhileGrowing(context, started);
     await mirror.until(() => mirror.gone().length > 0);
     for (const { key, cleanup } of mirror.gone()) {
