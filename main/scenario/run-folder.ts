@@ -18,7 +18,7 @@
  *   report.html         the verdict, its proof and its evidence, as one page
  *   violation.html      when something is violated, or real servers have an invalid history: the viewer, at the proof
  *
- * A new run replaces an earlier one in its folder, and nothing else: see ./run-files.
+ * A new run replaces an earlier one in its folder, and nothing else: see ./run-files. A violated one is set aside.
  */
 import { lstatSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -50,6 +50,7 @@ import {
   sha256Of,
   sqliteCompanions,
 } from "./run-files.ts";
+import { dropIfRepeated, setFailureAside } from "./earlier-failure.ts";
 import { runFiles } from "./run-file-names.ts";
 import type { Phase } from "../../shared/trace/impact/phases.ts";
 import { phasesOfRun } from "../../shared/trace/outline/run-figures.ts";
@@ -147,6 +148,8 @@ export interface RunFolderOptions {
 export interface RunFolder {
   /** A sentence about files that were in the way, and their new place; null when there were none. */
   readonly notice: string | null;
+  /** The new place of the violated run that was in the folder. Null if there was none, or `write` has repeated it. */
+  earlierFailure(): string | null;
   /** Throws LabError when the folder cannot be written any more. */
   write(run: FinishedRun): LeftRun;
   close(): void;
@@ -178,12 +181,18 @@ export function openRunFolder(folder: string, options: RunFolderOptions): RunFol
     };
     try {
       if (isOurs) markFolder(folder, "run");
+      let failure = setFailureAside(files);
       files.clear();
       // A file with the same text may be the user's original, so it never becomes part of the run.
       const source = options.source && !holdsCopy(folder, options.source) ? options.source : undefined;
       const notice = quarantineForeignFiles(folder, source);
       makeDirectory(join(folder, runFiles.nodes));
-      return { notice, write: (run) => writeRunFolder(folder, run, { ...options, source }), close };
+      const write = (run: FinishedRun) => {
+        const left = writeRunFolder(folder, run, { ...options, source });
+        if (failure !== null && dropIfRepeated(failure, folder)) failure = null;
+        return left;
+      };
+      return { notice, earlierFailure: () => failure, write, close };
     } catch (error) {
       close();
       throw error;

@@ -77,6 +77,8 @@ export async function withRunFolder<Result>(
     if (out === undefined) linkLatest(folder);
     return { result, left };
   } finally {
+    const failure = opened.earlierFailure();
+    if (failure !== null) tell(`The earlier run in this folder was violated, and is kept in ${failure}.`);
     opened.close();
   }
 }

@@ -16,6 +16,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { markName } from "../../../main/files/mark.ts";
 import { nativeHasher } from "../../../main/scenario/native-hasher.ts";
+import { RunFiles } from "../../../main/scenario/run-files.ts";
 import { openRunFolder, simulatedRun } from "../../../main/scenario/run-folder.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
@@ -96,7 +97,8 @@ const earlier: readonly (readonly [string, () => string])[] = [
     () => {
       const path = folder();
       cpSync(old, path, { recursive: true });
-      writeFileSync(join(path, "scenario.yaml"), text);
+      const facts = readFileSync(join(path, "run.json"), "utf8");
+      add(path, { "scenario.yaml": text, "run.json": facts.replace('"violated"', '"holds"') });
       return path;
     },
   ],
@@ -229,4 +231,57 @@ it.skipIf(process.platform === "win32")("names the folder that cannot be written
   rmSync(path, { recursive: true });
   expect(() => left.write(run)).toThrow(/cannot be written \(ENOENT/);
   left.close();
+});
+
+describe("an earlier violated run", () => {
+  const violated = { ...run, verdict: { ...run.verdict, verdict: "violated" as const } };
+  const real = { ...violated, world: "real" as const, traceSha256: null, failure: { seed: 1 } };
+  const leave = (path: string, finished: typeof run) => {
+    const opened = openRunFolder(path, { text: finished.text });
+    opened.write(finished);
+    opened.close();
+    return opened.earlierFailure();
+  };
+
+  it.each([
+    ["on real processes, before a run that holds", real, run],
+    ["on real processes, before another failure", real, real],
+    ["before another simulation", violated, { ...violated, traceSha256: "0" }],
+    ["before an edited scenario with the same trace", violated, { ...violated, text: `${text}# edited\n` }],
+  ])("%s is set aside whole", (_, first, second) => {
+    const path = folder();
+    leave(path, first);
+    const { facts, own } = new RunFiles(path, null);
+    add(path, { "notes.txt": "mine" });
+    const aside = new RunFiles(leave(path, second)!, null);
+    expect(aside.folder).toContain(join(path, "set-aside"));
+    expect(aside).toMatchObject({ isRun: true, facts, own });
+    expect(existsSync(join(path, "notes.txt"))).toBe(true);
+    expect(leave(path, run) === null).toBe(second === run);
+  });
+
+  it.each([
+    ["of version 0.1.0", {}],
+    ["with an edited run.json", { "run.json": `${readFileSync(join(old, "run.json"), "utf8")}\n` }],
+  ])("%s keeps its recording", (_, edits) => {
+    const path = folder();
+    cpSync(old, path, { recursive: true });
+    add(path, edits);
+    expect(existsSync(join(leave(path, run)!, "session.lightcone"))).toBe(true);
+  });
+
+  it("survives a run that is interrupted", () => {
+    const path = folder();
+    leave(path, real);
+    const opened = openRunFolder(path, { text });
+    opened.close();
+    expect(existsSync(join(opened.earlierFailure()!, "failure.json"))).toBe(true);
+  });
+
+  it("is replaced by the same simulation", () => {
+    const path = folder();
+    leave(path, violated);
+    expect(leave(path, violated)).toBeNull();
+    expect(readdirSync(path).sort()).toEqual(whole);
+  });
 });
