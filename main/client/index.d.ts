@@ -2642,6 +2642,8 @@ export interface KeptHunt {
   readonly scenario: string;
   /** In milliseconds since 1970. Absent if the lab has not named the folder. */
   readonly startedAt?: number;
+  /** The number of seeds that failed. Absent for a folder of shards, and if the ledger is damaged. */
+  readonly failures?: number;
 }
 
 export interface TransferResults {

@@ -92,21 +92,33 @@ function copiesIn(folder: string): string[] {
 const reportIn = (folder: string): string[] =>
   isReportFile(join(folder, runFiles.report)) ? [runFiles.report] : [];
 
-/** Number of hunts that are kept, of those named by their time. */
+/** Number of hunts that are kept, of those that are named by their time and have no failure. */
 const kept = 5;
 
 /**
- * The folder for the window's next hunt, named by its time. Of the earlier ones only the newest few are kept, and all
- * hunts with other names, because somebody has put them there.
+ * The folder for the window's next hunt, named by its time. Of the earlier ones without a failure, only the newest few
+ * are kept. So are all hunts with other names, because somebody has put them there.
  */
 export function nextHuntFolder(parent: string, at: Date): string {
   const there = existsSync(parent) ? readdirSync(parent).sort() : [];
   const hunts = there
     .filter((name) => startOfHunt(name) !== undefined)
     .map((name) => join(parent, name))
-    .filter(isHuntFolder);
+    .filter(
+      (folder) => isHuntFolder(folder) && failedSeedsIn(folder) === 0 && failuresIn(folder).length === 0,
+    );
   for (const old of hunts.slice(0, -kept)) removeHunt(old);
   return join(parent, at.toISOString().replaceAll(":", "-"));
+}
+
+/** The number of failed seeds in the folder's ledger. Undefined if that cannot be read. */
+export function failedSeedsIn(folder: string): number | undefined {
+  try {
+    return readLedger(folder)?.failures.size ?? 0;
+  } catch (error) {
+    if (error instanceof LedgerProblem) return undefined;
+    throw error;
+  }
 }
 
 /** The time in a name that `nextHuntFolder` has given. Undefined for any other name. */
@@ -115,9 +127,8 @@ export function startOfHunt(name: string): number | undefined {
   return (time && Date.parse(`${day}T${time.replaceAll("-", ":")}`)) || undefined;
 }
 
-/** Deletes a hunt and its results. Files that somebody has added or changed stay, and then the folder stays too. */
-export function removeHunt(folder: string): void {
-  for (const name of failuresIn(folder)) removeRun(join(folder, name));
+/** Deletes a hunt without failures. Files that somebody has added or changed stay, and then the folder stays too. */
+function removeHunt(folder: string): void {
   removeDrafts(folder);
   for (const name of [...copiesIn(folder), ...reportIn(folder), ledgerName, lockName, `${lockName}-journal`])
     rmSync(join(folder, name), { force: true });

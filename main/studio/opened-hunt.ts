@@ -9,7 +9,7 @@ import { userPath } from "../files/path.ts";
 import { namesIn } from "../files/size.ts";
 import { checksIn } from "../hunt/checked.ts";
 import { fillCommand, gapSeedsText, unknownScenario } from "../hunt/describe-gap.ts";
-import { isShardFolderName, startOfHunt } from "../hunt/hunt-folder.ts";
+import { failedSeedsIn, isShardFolderName, startOfHunt } from "../hunt/hunt-folder.ts";
 import { ledgerName, LedgerProblem, type MinimisedFailure, readLedger } from "../hunt/ledger-file.ts";
 import type { FoundFailure } from "../scenario/failure/schema.ts";
 import { type MergedHunt, mergeLedgers, scenarioOf } from "../hunt/merge.ts";
@@ -31,8 +31,16 @@ export function keptHunts(parent: string): KeptHunt[] {
       const shard = namesIn(path).find(isShardFolderName) ?? "";
       try {
         const head = readLedger(join(path, shard), { headOnly: true })?.head;
-        const started = withoutAbsent({ startedAt: startOfHunt(name) });
-        return head === undefined ? [] : [{ path, name, scenario: head.hunt.name, ...started }];
+        if (head === undefined) return [];
+        const failures = shard === "" ? failedSeedsIn(path) : undefined;
+        return [
+          {
+            path,
+            name,
+            scenario: head.hunt.name,
+            ...withoutAbsent({ startedAt: startOfHunt(name), failures }),
+          },
+        ];
       } catch (error) {
         if (error instanceof LedgerProblem) return [];
         throw error;

@@ -1,7 +1,7 @@
 import { FolderOpen } from "lucide-react";
 import { useEffect, useState } from "react";
 import type { HuntState, KeptHunt } from "../../shared/contract/studio.ts";
-import { messageOf } from "../../shared/text/phrases.ts";
+import { messageOf, plural } from "../../shared/text/phrases.ts";
 import { dateText } from "../base/format.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
@@ -49,6 +49,8 @@ export function HuntOpen({ hunt }: { readonly hunt: HuntState | null }) {
                 {each.scenario}
                 <span className={styles["small"]}>
                   {each.startedAt === undefined ? each.name : dateText(each.startedAt)}
+                  {each.failures !== undefined &&
+                    ` · ${each.failures === 0 ? "no failure found" : plural(each.failures, "failed seed")}`}
                 </span>
               </button>
             </li>

@@ -13,13 +13,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { kindOfFolder, markFolder } from "../../../main/files/mark.ts";
-import {
-  isHuntFolder,
-  makeHuntFolder,
-  nextHuntFolder,
-  removeHunt,
-  moveOldHunt,
-} from "../../../main/hunt/hunt-folder.ts";
+import { isHuntFolder, makeHuntFolder, nextHuntFolder, moveOldHunt } from "../../../main/hunt/hunt-folder.ts";
+import { keptHunts } from "../../../main/studio/opened-hunt.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-hunt-folder-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
@@ -57,20 +52,23 @@ it("takes no other folder for one", () => {
   expect(isHuntFolder(run)).toBe(false);
 });
 
-it("removes a hunt, and leaves what somebody put there", () => {
-  const path = oldHunt();
-  rmSync(join(path, "seed-1", "scenario.yaml"));
-  removeHunt(path);
-  expect(existsSync(path)).toBe(false);
-
-  const annotated = oldHunt();
-  mkdirSync(join(annotated, "seed-7"));
-  writeFileSync(join(annotated, "seed-7", "holiday.txt"), "mine");
-  writeFileSync(join(annotated, "seed-1", "scenario.yaml"), "mine");
-  removeHunt(annotated);
-  expect(readdirSync(annotated).sort()).toEqual(["seed-1", "seed-7"]);
-  expect(readdirSync(join(annotated, "seed-1"))).toEqual(["scenario.yaml"]);
-  expect(readdirSync(join(annotated, "seed-7"))).toEqual(["holiday.txt"]);
+it("never deletes a hunt with a failure to make room, nor one whose ledger is damaged, nor a user's file", () => {
+  const parent = newPath();
+  const names = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((day) => `2025-01-0${day}T10-00-00.000Z`);
+  const ledger = readFileSync(join(oldHunt(), "ledger.jsonl"), "utf8");
+  const head = `${ledger.split("\n")[0]}\n`;
+  cpSync(oldHunt(), join(parent, names[0]!), { recursive: true });
+  // The second was cancelled before it had written the run of its failure.
+  for (const [index, name] of names.slice(1).entries()) {
+    makeHuntFolder(join(parent, name));
+    writeFileSync(join(parent, name, "ledger.jsonl"), [ledger, `${head}damaged\n`][index] ?? head);
+  }
+  writeFileSync(join(parent, names[3]!, "notes.txt"), "mine");
+  nextHuntFolder(parent, new Date(Date.UTC(2025, 0, 10)));
+  expect(existsSync(join(parent, names[0]!, "seed-1", "session.lightcone"))).toBe(true);
+  expect(names.filter((name) => !existsSync(join(parent, name, "ledger.jsonl")))).toEqual([names[3]]);
+  expect(readdirSync(join(parent, names[3]!))).toContain("notes.txt");
+  expect(keptHunts(parent).map(({ failures }) => failures)).toEqual([0, 0, 0, 0, 0, undefined, 2, 2]);
 });
 
 it("thins out the hunts of the window, and none that somebody has named", () => {
