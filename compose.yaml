@@ -20,8 +20,8 @@ x-settings: &settings
   LIGHTCONE_AUTO_CLEANUP: "true"
   LIGHTCONE_SECRET_FILE: /run/secrets/secret
   LIGHTCONE_TOKENS_FILE: /run/secrets/tokens
-  # Remove this line if the data matters: it lets the lab pause nodes and cut their links.
-  LIGHTCONE_ALLOW_FAULTS: "true"
+  # To let the lab pause nodes, block their links and slow their disks, uncomment this line.
+  # LIGHTCONE_ALLOW_FAULTS: "true"
 
 services:
   node-1:

@@ -38,6 +38,11 @@ it("each variable for a node is one of its flags", () => {
   expect(flagsOf("node")).toEqual(expect.arrayContaining(flags));
 });
 
+it("no shipped file allows faults", () => {
+  const files = ["Dockerfile", "compose.yaml", ...filesLike("assets/deploy/**/*.yaml")];
+  expect(found(files, /(allow.faults)/gi)).toEqual([]);
+});
+
 it("the lab of the Compose file gets only flags that it has", () => {
   const flags = found(["compose.yaml"], /^ +- (--[\w-]+)/gm);
   expect(flags).toContain("--join");

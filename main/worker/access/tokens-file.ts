@@ -21,50 +21,67 @@ const namePattern = /^[A-Za-z0-9][\w.@-]{0,62}$/;
 
 const howToMake = "make one with: openssl rand -hex 32";
 
-/** Throws OptionsError. */
-export const readTokensFile = (path: string): TokenLine[] =>
+export interface TokensFile {
+  /** The lines without a mistake. */
+  readonly tokens: readonly TokenLine[];
+  /** One sentence for each other line. */
+  readonly mistakes: readonly string[];
+}
+
+/** Throws OptionsError when the file cannot be read. */
+export const readTokensFile = (path: string): TokensFile =>
   parseTokens(readOptionSecrets("--tokens-file", "tokens file", path), path);
 
-/** Throws OptionsError. */
-export function parseTokens(text: string, path: string): TokenLine[] {
-  const found: TokenLine[] = [];
+/** The tokens with which a node may start. Throws OptionsError for a mistake, and for a file without tokens. */
+export function tokensAtStart(
+  { tokens, mistakes: [mistake] }: TokensFile,
+  path: string,
+): readonly TokenLine[] {
+  if (mistake !== undefined) throw new OptionsError(mistake);
+  if (tokens.length > 0) return tokens;
+  throw new OptionsError(`The tokens file ${path} has no token; add a line like: app read,write TOKEN`);
+}
+
+export function parseTokens(text: string, path: string): TokensFile {
+  const tokens: TokenLine[] = [];
+  const mistakes: string[] = [];
   const lineOfName = new Map<string, number>();
   const lineOfToken = new Map<string, number>();
   for (const [at, written] of text.split("\n").entries()) {
     const content = written.replace(/(^|\s)#.*/s, "").trim();
     if (content === "") continue;
     const mistake = (problem: string) =>
-      new OptionsError(`Line ${at + 1} of the tokens file ${path} ${problem}.`);
-    const line = parseLine(content, mistake);
-    const { name, token } = line;
-    if (lineOfName.has(name))
-      throw mistake(`repeats the name of line ${lineOfName.get(name)}; give each token its own name`);
-    if (lineOfToken.has(token))
-      throw mistake(`repeats the token of line ${lineOfToken.get(token)}; ${howToMake}`);
-    lineOfName.set(name, at + 1);
-    lineOfToken.set(token, at + 1);
-    found.push(line);
+      mistakes.push(`Line ${at + 1} of the tokens file ${path} ${problem}.`);
+    const line = parseLine(content);
+    if (typeof line === "string") mistake(line);
+    else if (lineOfName.has(line.name))
+      mistake(`repeats the name of line ${lineOfName.get(line.name)}; give each token its own name`);
+    else if (lineOfToken.has(line.token))
+      mistake(`repeats the token of line ${lineOfToken.get(line.token)}; ${howToMake}`);
+    else {
+      lineOfName.set(line.name, at + 1);
+      lineOfToken.set(line.token, at + 1);
+      tokens.push(line);
+    }
   }
-  if (found.length > 0) return found;
-  throw new OptionsError(`The tokens file ${path} has no token; add a line like: app read,write TOKEN`);
+  return { tokens, mistakes };
 }
 
-function parseLine(content: string, mistake: (problem: string) => OptionsError): TokenLine {
+/** The line, or its problem as the end of a sentence. */
+function parseLine(content: string): TokenLine | string {
   const words = content.replace(/\s?,\s*/g, ",").split(/\s+/);
-  if (words.length !== 3) throw mistake("must have three words, like: app read,write TOKEN");
+  if (words.length !== 3) return "must have three words, like: app read,write TOKEN";
   const [name, listed, token] = words as [string, string, string];
   if (!namePattern.test(name) || name === token)
-    throw mistake("must begin with a name of 1 to 63 letters, digits, dots, dashes, underscores or @");
+    return "must begin with a name of 1 to 63 letters, digits, dots, dashes, underscores or @";
   const given = listed.split(",").map((word) => rights.find((right) => right === word.toLowerCase()));
   if (!given.every((right) => right !== undefined))
-    throw mistake("has an unknown right; the rights are read, write and operate, separated by commas");
+    return "has an unknown right; the rights are read, write and operate, separated by commas";
   if (token.length < tokenChars.min)
-    throw mistake(`has a token of fewer than ${tokenChars.min} characters; ${howToMake}`);
+    return `has a token of fewer than ${tokenChars.min} characters; ${howToMake}`;
   if (token.length > tokenChars.max)
-    throw mistake(`has a token of more than ${tokenChars.max} characters; ${howToMake}`);
+    return `has a token of more than ${tokenChars.max} characters; ${howToMake}`;
   if (!tokenPattern.test(token))
-    throw mistake(
-      `has a token with a character other than letters, digits and -._~+/ (or = at its end); ${howToMake}`,
-    );
+    return `has a token with a character other than letters, digits and -._~+/ (or = at its end); ${howToMake}`;
   return { name, rights: given, token };
 }

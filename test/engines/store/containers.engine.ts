@@ -13,8 +13,10 @@ const three = ["node-1", "node-2", "node-3"];
 
 beforeAll(() => reader.follow("Secrets"));
 
-it("Compose starts three nodes, and a lab that joins them and may cause faults", async () => {
-  await reader.run('cp "$PACKAGE/compose.yaml" .');
+it("Compose starts three nodes, and a lab that joins them and may cause faults once they are allowed", async () => {
+  await reader.run(
+    `sed 's/# LIGHTCONE_ALLOW_FAULTS/LIGHTCONE_ALLOW_FAULTS/' "$PACKAGE/compose.yaml" > compose.yaml`,
+  );
   const compose = await Compose.up(reader.folder);
   const lab = await labShowing(three, () => compose.logOf("lab"));
   expect(await compose.isHealthy("lab")).toBe(true);

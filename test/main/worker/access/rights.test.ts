@@ -208,7 +208,7 @@ describe("a refused request", () => {
 });
 
 describe("a new tokens file", () => {
-  it("counts at once, also for open connections and feeds, but not while it is missing or has a mistake", async () => {
+  it("counts at once, also for open connections and feeds, and its mistakes are reported", async () => {
     const removed = [await open("/ws", "guest"), await open("/api/v1/subscribe?module=bank", "guest")];
     const closed = Promise.all(removed.map(async (feed) => (await once(feed, "close")).join(" ")));
     const kept = await open("/ws", "demoted");
@@ -232,14 +232,12 @@ describe("a new tokens file", () => {
     kept.terminate();
     socket.destroy();
 
-    writeFileSync(file, `other read ${tokenOf("other")}\nlate wrte ${tokenOf("late")}\n`);
-    await says(
-      `The previous access tokens stay in force. Line 2 of the tokens file ${file} has an unknown right`,
-    );
-    rmSync(file);
-    await says(`stay in force. The tokens file ${file} cannot be read: there is no such file.`);
+    writeFileSync(file, `read read ${tokenOf("read")}\nlate wrte ${tokenOf("late")}\n`);
+    await says(`Line 2 of the tokens file ${file} has an unknown right`);
     expect(await metrics()).toContain("\nlightcone_tokens_file_valid 0\n");
-    expect(await attempt(node, "GET /metrics", bearer("other"))).toMatch(/^401/);
+    rmSync(file);
+    await says(`The tokens file ${file} is missing. The node accepts 0 tokens.`);
+    expect(await attempt(node, "GET /metrics", bearer("read"))).toMatch(/^401/);
 
     writeTokens(file, usual);
     await says("was read again and has 3 tokens.");

@@ -183,7 +183,7 @@ it("a lab that joins has none in its output, state, recording and exports", asyn
 it("the report of a bad tokens file has none", async () => {
   writeFileSync(tokensFile, `admin ${tokenOf("admin")} read\n`);
   await eventually("the bad tokens file to be reported", () =>
-    nodes.every(({ stderr }) => stderr.includes("stay in force")),
+    nodes.every(({ stderr }) => stderr.includes("The node accepts")),
   );
   for (const { id, stderr } of nodes) expectClean(`the log of ${id}`, stderr);
 });

@@ -1,13 +1,15 @@
 import { expect, it } from "vitest";
-import { parseTokens } from "../../../../main/worker/access/tokens-file.ts";
+import { parseTokens, tokensAtStart } from "../../../../main/worker/access/tokens-file.ts";
 import { tokenOf } from "./tokens.ts";
 
 const [one, two] = [tokenOf("one"), tokenOf("two")];
 
+const atStart = (text: string) => tokensAtStart(parseTokens(text, "tokens"), "tokens");
+
 it("reads names, rights and tokens, however they are spaced", () => {
   const base64 = "q83v+/EjRWeJq83vEjRWeJq83vEjRWeJq83vEjRWeJA=";
   const text = `# NAME RIGHTS TOKEN\r\n\r\napp\tRead, write  ${one} # since May\r\n  ann@example.org operate ${base64}`;
-  expect(parseTokens(text, "tokens")).toEqual([
+  expect(atStart(text)).toEqual([
     { name: "app", rights: ["read", "write"], token: one },
     { name: "ann@example.org", rights: ["operate"], token: base64 },
   ]);
@@ -30,11 +32,11 @@ it.each([
   ["a name twice", `a write ${two}`, "repeats the name of line 1"],
   ["a token twice", `b write ${one}`, "repeats the token of line 1"],
 ])("refuses %s by its line, and quotes no token", (_, line, problem) => {
-  const parse = () => parseTokens(`a read ${one}\n\n${line}\n`, "tokens");
+  const parse = () => atStart(`a read ${one}\n\n${line}\n`);
   expect(parse).toThrow(`Line 3 of the tokens file tokens ${problem}`);
   expect(parse).not.toThrow("token-of");
 });
 
 it.each(["", "\n", `# a read ${one}\n`])("refuses the file %j, which has no token", (text) => {
-  expect(() => parseTokens(text, "tokens")).toThrow("The tokens file tokens has no token");
+  expect(() => atStart(text)).toThrow("The tokens file tokens has no token");
 });
