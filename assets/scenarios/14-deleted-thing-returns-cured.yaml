@@ -19,10 +19,10 @@ cluster:
   w: 1
   replication: { tombstones: true, hints: false, antiEntropyInterval: 0 }
 steps:
-  - do: { put: { node: A, key: k, value: photo, w: 2, client: writer } }
+  - do: { put: { node: A, key: k, value: photo, w: 2, client: writer, as: written } }
   - do:
       - rule: { do: drop, message: REPLICATE, to: B, key: k, name: not to B }
-      - delete: { node: A, key: k, client: writer, as: deleted }
+      - delete: { node: A, key: k, client: writer, context: written, as: deleted }
       - end-rule: not to B
   - do: { get: { node: A, key: k, client: reader, as: read } }
 end: 300ms

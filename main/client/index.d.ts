@@ -850,6 +850,7 @@ export type CommandParams = {
             | `custom:${string}`
             | undefined;
           tombstones?: boolean | undefined;
+          readFirst?: boolean | undefined;
           tombstoneLifetime?: string | number | undefined;
           autoCleanup?: boolean | undefined;
           consistency?: "eventual" | "strong" | Record<string, "eventual" | "strong"> | undefined;

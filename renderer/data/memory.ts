@@ -34,6 +34,10 @@ export type Context = NonNullable<CommandParams<"data.put">["context"]>;
 /** The sealed context if there is one, because other clusters refuse it. */
 export const sentBack = ({ context, sealed }: DataAnswer): Context => sealed ?? { ...context };
 
+/** True when a put without a context is refused if the key has a value. */
+export const mergesValues = (strategy: string): boolean =>
+  !["siblings", "last-write-wins", "server-vectors"].includes(strategy);
+
 /** The context for a write. Where siblings are kept, a client that has seen nothing replaces nothing. */
 export function contextFor(
   mode: WriteMode,

@@ -19,7 +19,8 @@ import { modelAt } from "../../shared/trace/state/model.ts";
 import { asKey, type TimeMs } from "../../shared/ids.ts";
 import { kindOfKey } from "../../shared/trace/keys/kind.ts";
 import { firstClient } from "../../shared/trace/clients/names.ts";
-import { type Context, type Memory, noMemory, remembering } from "./memory.ts";
+import { strategyOf } from "./key-kind.ts";
+import { type Context, type Memory, noMemory, remembering, mergesValues, sentBack } from "./memory.ts";
 
 /** Settings of a request. For empty fields, the cluster's settings apply. */
 export interface Asked {
@@ -139,14 +140,15 @@ export function expectedVersion(condition: Condition, { keys }: Memory, key: str
 
 /**
  * The numbers that the form of this operation shows. The other one plays no part, but a node refuses it if it exceeds N.
- * A write with a token also reads.
+ * A write with a token also reads, and a delete reads from a majority of the chosen N.
  */
 export function quorumFor(
   op: DataOperation,
   { quorum, asked }: DataStore,
 ): { n?: number; r?: number; w?: number } {
   const unused = op === "get" ? "w" : asked.token === "" ? "r" : null;
-  const fields = { ...quorum, ...(unused && { [unused]: quorum.n && "1" }) };
+  const hidden = op === "delete" ? Math.floor(Number(quorum.n) / 2) + 1 : 1;
+  const fields = { ...quorum, ...(unused && { [unused]: quorum.n && String(hidden) }) };
   const given = Object.entries(fields).filter(([, text]) => /^\d+$/.test(text.trim()));
   return Object.fromEntries(given.map(([name, text]) => [name, Number(text)]));
 }
@@ -245,7 +247,8 @@ interface Write {
 /**
  * Sends a request to the chosen node and stores the answer or the error. Null without a lab, or if its cluster has ended.
  * In the past of a demonstration, a new cluster takes over first. It refuses the old contexts, so `writeOf` is called
- * only then, just before the request leaves.
+ * only then, just before the request leaves. A put without a context under a merging strategy is preceded by a read, and
+ * sends its context.
  */
 export async function ask(
   op: DataOperation,
@@ -258,12 +261,28 @@ export async function ask(
   const { connection, eventLog, lab } = labStore.getState();
   if (connection === null) return null;
   const [{ client }, write] = [useData.getState(), writeOf()];
-  const after = eventLog.all.at(-1)?.id ?? 0;
-  const first = listOperation({ client, op, node, key, value: write.value ?? null, after });
-  const params = { node, key, client, ...settingsFor(op, key, write.context !== undefined), ...write };
+  const send = (sent: DataOperation, fields: Write & ReturnType<typeof settingsFor>) => {
+    const after = labStore.getState().eventLog.all.at(-1)?.id ?? 0;
+    const first = listOperation({ client, op: sent, node, key, value: fields.value ?? null, after });
+    return settleLater(
+      outcomeOf(first, connection.call(`data.${sent}`, { node, key, client, ...fields })),
+      lab,
+    );
+  };
+  const fields = { ...settingsFor(op, key, write.context !== undefined), ...write };
+  const needsContext =
+    op === "put" &&
+    write.context === undefined &&
+    !consistencyOf(key).isStrong &&
+    mergesValues(strategyOf(eventLog, key));
+  const reading = needsContext ? settingsFor("get", key, false) : null;
   // A request to a paused node leaves no event, and its retry needs the same choice.
   if (lab?.nodes.find(({ id }) => id === node)?.status === "running") useData.setState(withoutChoice);
-  return settleLater(outcomeOf(first, connection.call(`data.${op}`, params)), lab);
+  if (reading === null) return send(op, fields);
+  const read = await send("get", reading);
+  if (read?.answer == null) return read;
+  const { session } = read.answer;
+  return send(op, { ...fields, context: sentBack(read.answer), ...(session !== undefined && { session }) });
 }
 
 /** If an error does not say whether the operation happened, it counts as one that may have happened. */

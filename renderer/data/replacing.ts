@@ -3,7 +3,7 @@ import type { DataAnswer } from "../../shared/contract/contract.ts";
 import { ellipsise } from "../../shared/text/abbreviate.ts";
 import { listed } from "../../shared/text/listed.ts";
 import type { WriteMode } from "./answers.ts";
-import type { Memory } from "./memory.ts";
+import { contextFor, type Memory, mergesValues } from "./memory.ts";
 
 export interface PlannedWrite {
   readonly key: string;
@@ -30,6 +30,8 @@ export function describeReplacing(write: PlannedWrite): string {
   const { key, strategy, mode, memory, isCausal } = write;
   if (strategy === "last-write-wins")
     return "The last write wins: only the value with the highest timestamp stays.";
+  if (mergesValues(strategy) && contextFor(mode, memory, key, strategy).context === undefined)
+    return `It reads the key first, and then replaces the value that it has read. The strategy “${strategy}” merges concurrent writes.`;
   if (strategy !== "siblings") return `The strategy “${strategy}” decides what becomes of the other values.`;
   const plain = withoutSession(write);
   if (!isCausal || memory.session === undefined) return plain;

@@ -69,6 +69,8 @@ export interface IdempotencyRecord {
   readonly at: TimeMs;
   /** Its logical part; absent when 0. */
   readonly tick?: number;
+  /** Tells a retry from another write with the same token. Absent in records of 0.10.7 and earlier. */
+  readonly digest?: string;
   /** For a write to a counter: the amount that it added. */
   readonly added?: number;
 }
@@ -231,8 +233,19 @@ export function findDuplicates(
     marks.filter(({ token }) => tokens.has(token)),
     ({ token }) => token,
   );
-  return [...groups.values()].map((group) => group.sort(byDot));
+  return groups
+    .values()
+    .flatMap(splitByWrite)
+    .filter(({ length }) => length > 1)
+    .map((group) => group.sort(byDot))
+    .toArray();
 }
+
+/** Different writes with one token do not repeat each other. A mark without a digest may belong to any of them. */
+const splitByWrite = (marks: IdempotencyRecord[]): Iterable<IdempotencyRecord[]> =>
+  marks.some(({ digest }) => digest === undefined)
+    ? [marks]
+    : Map.groupBy(marks, ({ digest }) => digest).values();
 
 /** The marks that both remember, oldest first. Returns `a` itself when `b` adds nothing. */
 export function joinMarks(

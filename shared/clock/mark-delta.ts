@@ -63,4 +63,9 @@ export function applyMarkDelta(before: Marks, { removed, added }: MarkDelta): Ma
 
 const sameMark = (a: IdempotencyRecord, b: IdempotencyRecord): boolean =>
   a === b ||
-  (sameDot(a.dot, b.dot) && a.at === b.at && a.tick === b.tick && a.added === b.added && a.token === b.token);
+  (sameDot(a.dot, b.dot) &&
+    a.at === b.at &&
+    a.tick === b.tick &&
+    a.added === b.added &&
+    a.digest === b.digest &&
+    a.token === b.token);

@@ -11,6 +11,7 @@ import {
   makeRequest,
 } from "../overload/retrying.ts";
 import { NoAnswer, NodeRefusal } from "./answers.ts";
+import type { MergedKeys } from "./merged-keys.ts";
 import type { Sender } from "./requests.ts";
 
 export interface LoadClientOptions extends Sender {
@@ -32,6 +33,7 @@ function failureOf(error: unknown): AttemptFailure {
 export class LoadClient {
   readonly #options: LoadClientOptions;
   readonly #nodes: () => readonly string[];
+  readonly #merged: MergedKeys;
   /** A resumed cluster still knows the idempotency keys of earlier sessions, so each session has its own. */
   readonly #tag: string;
   readonly #backoffs = new Set<() => void>();
@@ -40,9 +42,10 @@ export class LoadClient {
   #isClosed = false;
 
   /** `nodes` returns those that a retry may go to. */
-  constructor(options: LoadClientOptions, nodes: () => readonly string[]) {
+  constructor(options: LoadClientOptions, nodes: () => readonly string[], merged: MergedKeys) {
     this.#options = options;
     this.#nodes = nodes;
+    this.#merged = merged;
     this.#tag = Math.floor(options.random() * 36 ** 6).toString(36);
   }
 
@@ -66,8 +69,8 @@ export class LoadClient {
       budget: this.#budget,
       nodes: this.#nodes,
       send: (node, attempt, ended) =>
-        void backend
-          .data(node, { ...sent, attempt })
+        void this.#merged
+          .send({ ...sent, attempt }, (each) => backend.data(node, each))
           .then(() => null, failureOf)
           .then((failure) => this.#isClosed || ended(failure))
           .catch(reject),

@@ -17,6 +17,7 @@ import { type Mix, mixGenerator } from "../workloads/mix.ts";
 import type { Generator } from "../workloads/types.ts";
 import { LoadClient, type LoadClientOptions } from "./load-client.ts";
 import { inFlightMax, openRequestsMax } from "./load-limits.ts";
+import { MergedKeys } from "./merged-keys.ts";
 import { sendRequest } from "./requests.ts";
 import type { LabWorkload } from "./types.ts";
 
@@ -72,6 +73,7 @@ export interface LoadOptions extends LoadClientOptions {
 export class Load {
   readonly #options: LoadOptions;
   readonly #draw: Draw;
+  readonly #merged = new MergedKeys();
   #generator: Generator;
   #client: LoadClient | undefined;
   /** The numbers of open requests, by node. */
@@ -207,11 +209,13 @@ export class Load {
     const written = typeof value === "string" && { value };
     const { client } = this.#settings;
     if (client !== undefined) {
-      this.#client ??= new LoadClient(this.#options, () => this.#targets());
+      this.#client ??= new LoadClient(this.#options, () => this.#targets(), this.#merged);
       const policy = this.#options.isSlow() ? inSlowMotion(client) : client;
       return this.#client.request(policy, { node, op, key: String(key), ...written });
     }
-    await sendRequest(this.#options, node, { op, key: String(key), isLoad: true, ...written });
+    await this.#merged.send({ op, key: String(key), isLoad: true, ...written }, (request) =>
+      sendRequest(this.#options, node, request),
+    );
     return true;
   }
 }

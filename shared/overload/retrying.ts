@@ -61,6 +61,7 @@ const finalErrors: ReadonlySet<string> = new Set([
   "bad_input",
   "bad_quorum",
   "bad_context",
+  "context_required",
   "bad_value",
   "too_large",
   "compare_failed",

@@ -36,6 +36,8 @@ export interface AimedFaults extends Pick<Scenario, "planned" | "steps"> {
 export interface Dialect extends Judging {
   /** Replaces the schema's defaults, where the `source` of the file says nothing. */
   withDefaults?(scenario: Scenario, source: ScenarioSource): Scenario;
+  /** Makes a file that an earlier release has saved play as it did then. `text` is the file. */
+  upgraded?(scenario: Scenario, text: string): Scenario;
   /**
    * What does not fit the code of its nodes. On one line of a file, these come before the problems of labels, steps and expectations.
    * `info` describes the user's file, once that is loaded.
@@ -139,4 +141,6 @@ export interface KindRecording {
   hasPlainValues(key: string): boolean;
   /** The options that a step must name. `recorded` is null in sessions that did not record options. */
   optionsOf(request: RecordedRequest, recorded: Detail | null): Detail;
+  /** The cluster with the settings under which today's nodes serve these requests as the recorded nodes did. */
+  clusterFor(requests: readonly RecordedRequest[]): Scenario["cluster"];
 }

@@ -1,4 +1,5 @@
 /** Reads a scenario file. */
+import { dialectOf } from "../kinds/dialects.ts";
 import { changed } from "./change.ts";
 import { type ParsedText, parseText } from "../text/settings/document.ts";
 import { type Problem, ScenarioError } from "../text/settings/problem.ts";
@@ -56,7 +57,8 @@ export function parseLesson(
     refuse(shape.problems);
     throw new Error("A scenario was refused without a reason.");
   }
-  const scenario = completed(shape.value, parsed.source, system, algorithm);
+  const written = completed(shape.value, parsed.source, system, algorithm);
+  const scenario = dialectOf(written.cluster).upgraded?.(written, text) ?? written;
   refuse(semanticProblems(scenario, parsed.source, algorithm));
   const twins = (scenario.changes ?? []).map((_, index) =>
     changed(parsed, fileName, index, system, algorithm),

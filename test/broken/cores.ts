@@ -6,6 +6,7 @@
  * would mend what the broken rule spoils.
  */
 import { cleanupCores } from "./cores/cleanup.ts";
+import { contextCores } from "./cores/contexts.ts";
 import { joinCores } from "./cores/joins.ts";
 import { lastingCores } from "./cores/lasting.ts";
 import { memberCores } from "./cores/members.ts";
@@ -21,6 +22,7 @@ import { zoneCores } from "./cores/zones.ts";
 
 export const brokenCores: readonly BrokenCore[] = [
   ...versionCores,
+  ...contextCores,
   ...treeCores,
   ...replicaCores,
   ...memberCores,

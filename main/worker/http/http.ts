@@ -55,6 +55,8 @@ export const statusOf = {
   unsupported_encoding: 415,
   /** The path is a WebSocket. */
   upgrade_required: 426,
+  /** The key has a value under a merging strategy. Read it, and send the context with the `PUT`. */
+  context_required: 428,
   /** An unexpected failure of the node. */
   internal: 500,
   /** Reserved for a request that the node does not support. */

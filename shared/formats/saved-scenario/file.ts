@@ -9,7 +9,7 @@ const widthMax = 118;
 export function fileOf(scenario: Scenario, notes: readonly string[], unmet: readonly Expectation[]): string {
   const met = scenario.expect.filter((expectation) => !unmet.includes(expectation));
   const head = [
-    "# Saved from a session of the lab. Play it with lightcone simulate, run or hunt, or drop it on the window.",
+    "# Saved from a recording of the lab. Play it with lightcone simulate, run or hunt, or drop it on the window.",
     ...[...notes, "Rare paths are off, because on them any request may time out."].flatMap(commentOf),
   ];
   const file = `${head.join("\n")}\n${scenarioToYaml({ ...scenario, expect: met })}`;

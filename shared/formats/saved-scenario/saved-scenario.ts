@@ -90,12 +90,14 @@ export function sessionParts(
     notes.push(note);
     if (at !== undefined) actNotes.push(note);
   };
-  const cluster = clusterOf(hand, saving, wish);
+  const recorded = clusterOf(hand, saving, wish);
   const events = chosenEvents(hand, wish, warn);
   const requests = requestsOf(events, retriedRequests(events));
   const keys = new Set(requests.all.map(({ key }) => key));
   warnOfSession(hand, events, keys, warn);
-  const clients = new Clients(dialectOf(cluster).recording?.(cluster), hand.hasOptions, warn);
+  const recording = dialectOf(recorded).recording?.(recorded);
+  const cluster = recording?.clusterFor(requests.all) ?? recorded;
+  const clients = new Clients(recording, hand.hasOptions, warn);
   const repaired = repeatsRepairs ? keys.difference(hand.loadKeys) : new Set<string>();
   const timed = [
     ...networkSteps(events),

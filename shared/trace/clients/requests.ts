@@ -45,6 +45,7 @@ export const isUnanswered = (note: RecordedEvent): boolean =>
 export const definiteErrors: ReadonlySet<string> = new Set([
   "bad_quorum",
   "bad_context",
+  "context_required",
   "bad_value",
   "too_large",
   "out_of_memory",

@@ -153,7 +153,7 @@ export const lastingCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/kinds/store/replication/coordinator.ts",
-        find: "else if (isKnownHere(this.#store, request)) this.#writes.begin(fx, start);",
+        find: "else if (!mustRead && isKnownHere(this.#store, request)) this.#writes.begin(fx, start);",
         put: "else if (request.key !== undefined) this.#writes.begin(fx, start);",
       },
     ],
@@ -182,8 +182,8 @@ export const lastingCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/kinds/store/replication/writing.ts",
-        find: "return token !== undefined && !isSloppy && r + w > n;",
-        put: "return token === null;",
+        find: "return !isSloppy && r + w > n;",
+        put: "return false;",
       },
     ],
     scenario: "retry-that-nobody-can-judge",
@@ -196,8 +196,8 @@ export const lastingCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/kinds/store/replication/writing.ts",
-        find: "return isFree && token !== undefined ?",
-        put: "return isFree && token === null ?",
+        find: "return lacksContext(request) ?",
+        put: "return request.token === null ?",
       },
     ],
     scenario: "retry-beside-its-first-try",

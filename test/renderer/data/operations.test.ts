@@ -7,6 +7,8 @@ import { contextFor, noMemory, remembering } from "../../../renderer/data/memory
 import { addClient, chooseClient } from "../../../renderer/data/clients.ts";
 import { describeReplacing } from "../../../renderer/data/replacing.ts";
 import type { LabConnection } from "../../../shared/contract/contract.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
+import { DrivenLab } from "../../shared/simulation/lab/driven-lab.ts";
 
 const answer = {
   key: "k",
@@ -70,6 +72,14 @@ it("a quorum that the form does not show cannot fail a request", () => {
   expect(quorumFor("get", { ...firstData, quorum: { n: "", r: "2", w: "5" } })).toEqual({ r: 2 });
 });
 
+it("a delete with a chosen N reads from a majority of it", () => {
+  expect(quorumFor("delete", { ...firstData, quorum: { n: "3", r: "", w: "2" } })).toEqual({
+    n: 3,
+    r: 2,
+    w: 2,
+  });
+});
+
 const of = (value: string) => ({ ...answer, sealed: value, values: [{ value, dot: value }] });
 
 it("what I read is not what a later write has answered, and the form names each", () => {
@@ -81,6 +91,29 @@ it("what I read is not what a later write has answered, and the form names each"
   expect(describeReplacing({ ...write, mode: "answer" })).toBe("It replaces “D3”, which you have seen.");
   expect(describeReplacing({ ...write, mode: "blind", isCausal: true })).toContain("“D3”, which the causal");
   expect(contextFor("read", memory, "other")).toEqual({ context: {} });
+});
+
+it("a put without a context on a counter reads first, and sends the context of that read", async () => {
+  const calls: unknown[] = [];
+  const call = async (name: string, { context }: { readonly context?: unknown }) => {
+    calls.push([name, context]);
+    return answer;
+  };
+  const driven = new DrivenLab();
+  await driven.call("cluster.new", { nodes: 3, load: 0, replication: { conflicts: { views: "counter" } } });
+  const eventLog = EventLog.of(driven.recorded());
+  labStore.setState({
+    lab: stateOf(3, sessionOf("live")),
+    connection: { call } as unknown as LabConnection,
+    eventLog,
+  });
+  await ask("put", "node-1", "views", () => ({ value: "8" }));
+  await ask("put", "node-1", "cart", () => ({ value: "milk" }));
+  expect(calls).toEqual([
+    ["data.get", undefined],
+    ["data.put", "sealed"],
+    ["data.put", undefined],
+  ]);
 });
 
 function askLate() {

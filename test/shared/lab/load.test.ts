@@ -70,3 +70,15 @@ it("writes no value twice, and records the dots and contexts of its replies", as
   const replies = events.filter(({ name }) => name === "reply").map((event) => detailOf(event, "reply"));
   expect(replies.filter(({ context, versions }) => context && versions)).toHaveLength(300);
 });
+
+it.each([undefined, { timeout: 1_000, retries: 1 }])(
+  "writes keys whose strategy merges values, with the client %o",
+  async (client) => {
+    const lab = new DrivenLab();
+    await lab.call("cluster.new", { nodes: 3, load: 0, replication: { conflicts: { "": "text" } } });
+    await lab.call("load.set", { running: true, opsPerSecond: 100, client });
+    await lab.pass(2_000);
+    const { ok, failed } = lab.state().load;
+    expect([ok > 150, failed]).toEqual([true, 0]);
+  },
+);

@@ -7,7 +7,7 @@
 import { formatDot, liveVersions } from "../../../../shared/clock/dotted.ts";
 import type { Key, RequestId } from "../../../../shared/ids.ts";
 import type { OperationError, OperationResult } from "../../../../shared/kinds/store/replication/types.ts";
-import { writtenDot } from "../../../../shared/kinds/store/replication/written.ts";
+import { confirmsValue, writtenDot } from "../../../../shared/kinds/store/replication/written.ts";
 import { errorBody, type Responder, sendJson, statusOf } from "../../../worker/http/http.ts";
 import type { DataRequest } from "../../../../shared/kinds/store/replica/types.ts";
 import type { Tokens } from "./tokens.ts";
@@ -41,12 +41,13 @@ export function sendResult(
   if (session !== undefined) headers.push("X-Lightcone-Session", session);
   if (isSessionCut) headers.push("X-Lightcone-Session-Cut", "true");
   const isAbsent = op === "get" && values.length === 0;
+  const isConfirmed = confirmsValue(result, token, value);
   // One literal is much faster than an object put together from parts. JSON leaves out the undefined fields.
   const body = {
     error: isAbsent ? notFound(key, consistency === "strong") : undefined,
     key,
-    value: op === "get" ? values[0] : value,
-    deleted: op === "delete" || undefined,
+    value: op === "get" ? values[0] : isConfirmed ? value : undefined,
+    deleted: (op === "delete" && isConfirmed) || undefined,
     dot: op === "get" ? undefined : formatDot(writtenDot(result, token)),
     responsible_node: replicas[0] ?? result.coordinator,
     replication_nodes: replicas,

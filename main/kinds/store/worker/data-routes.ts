@@ -1,9 +1,9 @@
 /**
  * `PUT`, `GET` and `DELETE /api/v1/data/{key}`: the hot path.
  *
- * A write without a context overwrites everything that its coordinator has seen. A write with a context overwrites
- * exactly what that context covers, so the empty context `{}` overwrites nothing. Requests are parsed in ./data-request
- * and answered by ./data-answer.
+ * A write with a context overwrites exactly what that context covers, so the empty context `{}` overwrites nothing. For
+ * the others, see shared/kinds/store/replication/without-context. Requests are parsed in ./data-request and answered by
+ * ./data-answer.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";

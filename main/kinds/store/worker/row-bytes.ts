@@ -9,8 +9,8 @@ const rowOverhead = 400;
 const keyOverhead = 500;
 /** A version with its dot. */
 const versionOverhead = 200;
-/** An idempotency record with its dot. */
-const markOverhead = 276;
+/** An idempotency record with its dot and digest. */
+const markOverhead = 316;
 const objectOverhead = 48;
 const fieldOverhead = 16;
 const contextEntryBytes = 40;

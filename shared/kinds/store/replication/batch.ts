@@ -28,7 +28,7 @@ const versionBytes = 100;
 /** The size of an entry of a clock. */
 const entryBytes = 72;
 /** The size of an idempotency record without its token. */
-const markBytes = 120;
+const markBytes = 148;
 
 /** The first items that fit into one batch. At least one. */
 export function fitting<Item>(

@@ -12,7 +12,7 @@
  *
  * Source: DeCandia et al. 2007, "Dynamo: Amazon's Highly Available Key-value Store", §4.5 to 5.
  */
-import { entriesText } from "../../../clock/vector-clock.ts";
+import { entriesText, merge } from "../../../clock/vector-clock.ts";
 import type { MessageId, NodeId, TimeMs } from "../../../ids.ts";
 import type { About } from "../../../node/types.ts";
 import type { CoordinatorOptions } from "./coordinator-options.ts";
@@ -32,7 +32,7 @@ import {
   quorumNote,
   refusal,
   describePendingOwners,
-  describeUncheckedRetry,
+  describeUnreadWrite,
   tooFewReplicas,
 } from "./quorum.ts";
 import { nearestFirst } from "./reach.ts";
@@ -47,13 +47,15 @@ import type {
   Placement,
   ReplicationConfig,
 } from "./types.ts";
+import { dependsOnValue, lacksContext, overwriteRefusal } from "./without-context.ts";
 import { WritePath } from "./write-path.ts";
 import {
   withFoundContext,
   contextOutOfReach,
   isKnownHere,
+  isTokenKnown,
   mayLoseToItsContext,
-  needsReadQuorum,
+  quorumsOverlap,
 } from "./writing.ts";
 
 export class Coordinator implements ReplicationPart {
@@ -135,12 +137,13 @@ export class Coordinator implements ReplicationPart {
     const owners = placement?.owners ?? [];
     const coordinator = placement ? this.#coordinatorOf(placement, request) : undefined;
     fx.local("request", about, () => {
-      const detail: Record<string, string | readonly string[]> = {
+      const detail: Record<string, string | boolean | readonly string[]> = {
         coordinator: coordinator ?? this.#node,
         replicas: owners,
       };
       if (value !== undefined) detail[isTracedWhole(value) ? "value" : "digest"] = tracedValue(value);
       if (context !== undefined) detail.context = entriesText(context);
+      else if (dependsOnValue(op, this.#store.strategyOf(key))) detail.readsFirst = this.#readsFirst(request);
       if (fx.lab !== undefined && request.token !== undefined) detail.token = request.token;
       return detail;
     });
@@ -287,7 +290,8 @@ export class Coordinator implements ReplicationPart {
 
   #coordinate(fx: ReplicationEffects, start: OperationStart): void {
     const { request, placement } = start;
-    const coming = this.#early.waitedFor(start);
+    const mustRead = this.#mustRead(request);
+    const coming = this.#early.waitedFor(start, mustRead && quorumsOverlap(start));
     if (coming.length > 0 && !this.#early.isOver(start, fx.now)) {
       fx.rare.reached("a request waits for room on the ring");
       this.#early.add(start);
@@ -297,24 +301,46 @@ export class Coordinator implements ReplicationPart {
       const shortfall = tooFewReplicas(request, start.quorum[request.op === "get" ? "r" : "w"] > 1);
       this.#answer(fx, start, { ok: false, error: { ...error, shortfall } });
     } else if (request.op === "get") this.#reads.begin(fx, start);
-    else if (isKnownHere(this.#store, request)) this.#writes.begin(fx, start);
+    else if (!mustRead && isKnownHere(this.#store, request)) this.#writes.begin(fx, start);
     else this.#readBeforeWrite(fx, start);
+  }
+
+  /** See ./without-context. */
+  #readsFirst(request: ClientRequest): boolean {
+    const { op, key } = request;
+    return this.#config.readFirst && lacksContext(request) && dependsOnValue(op, this.#store.strategyOf(key));
+  }
+
+  /** A retry that this node recognises writes nothing, so it needs no read. */
+  #mustRead(request: ClientRequest): boolean {
+    return this.#readsFirst(request) && !isTokenKnown(this.#store, request);
   }
 
   /** Reads the key from all owners in reach first. The write continues when they have answered. */
   #readBeforeWrite(fx: ReplicationEffects, start: OperationStart): void {
     const { request, quorum, placement: asked } = start;
-    const { id, key } = request;
+    const { id, op, key, token } = request;
+    const readsFirst = this.#readsFirst(request);
+    // The read leaves out this node's copy if it is neither an owner nor a fallback node.
+    const own = this.#store.get(key).context;
     fx.rare.reached("a write that had to ask first");
     const retainedBytes = start.replyTo === null ? 0 : inFlightBytes(request.value);
     this.#memory.retainedBytes += retainedBytes;
     const resumeWrite: OperationStart["resumeWrite"] = (later, found, isEnough) => {
       this.#memory.retainedBytes -= retainedBytes;
       const placement = this.#view.placement(key, quorum.n);
-      const next = { ...start, placement, request: withFoundContext(request, found.state) };
+      const next = {
+        ...start,
+        placement,
+        request: withFoundContext(request, merge(found.state.context, own)),
+      };
       const successful = respondents(found);
       const failed = asked.owners.filter((owner) => !successful.includes(owner));
-      const isJudged = isEnough || isKnownHere(this.#store, request);
+      const mustRead = this.#mustRead(request);
+      const isJudged = isEnough || (!mustRead && isKnownHere(this.#store, request));
+      const overwrite = isJudged && mustRead ? overwriteRefusal(this.#store, request) : null;
+      if (overwrite !== null)
+        return this.#answer(later, start, { ok: false, error: { ...overwrite, replicas: asked.owners } });
       // If all owners have answered and none knows the context, waiting does not help: its versions are gone.
       const isEarly = failed.length > 0 && mayLoseToItsContext(this.#store, request);
       if (isJudged && !isEarly) return this.#writes.begin(later, next);
@@ -324,15 +350,17 @@ export class Coordinator implements ReplicationPart {
       const error = isJudged
         ? refusal("not_yet", contextOutOfReach, asked.owners, failed)
         : {
-            ...refusal("quorum_not_met", describeUncheckedRetry(found), asked.owners, failed),
+            ...refusal("quorum_not_met", describeUnreadWrite(request, found), asked.owners, failed),
             shortfall: tooFewReplicas(found.request, found.needed > 1),
           };
       if (!isJudged) later.lab?.answered(id, quorumNote(found));
       this.#answer(later, start, { ok: false, error: { ...error, successful } });
     };
-    const r = needsReadQuorum(start) ? quorum.r : 0;
+    const r = (readsFirst || token !== undefined) && quorumsOverlap(start) ? quorum.r : 0;
     const reading = { ...start, quorum: { ...quorum, r }, request: { id, op: "get", key } as const };
-    this.#reads.begin(fx, { ...reading, replyTo: null, resumeWrite });
+    // Read repair would spread the values that are being deleted.
+    const skipsRepair = readsFirst && op === "delete";
+    this.#reads.begin(fx, { ...reading, replyTo: null, resumeWrite, skipsRepair });
   }
 
   #answer(

@@ -29,16 +29,23 @@ export class EarlyRequests {
     return Math.min(...this.#waiting.map(({ since }) => since)) + this.#config.requestTimeout;
   }
 
-  /** The nodes that this request must wait for. Empty when it can begin, or when waiting would not help. */
-  waitedFor({
-    request: { op },
-    quorum,
-    placement: { owners, rebuilding = none, entering },
-  }: OperationStart): readonly NodeId[] {
+  /**
+   * The nodes that this request must wait for. Empty when it can begin, or when waiting would not help. `readsFirst`: it
+   * is a write that needs a read quorum too.
+   */
+  waitedFor(start: OperationStart, readsFirst: boolean): readonly NodeId[] {
+    const coming = this.#missing(start, start.request.op === "get");
+    return readsFirst && coming.length === 0 ? this.#missing(start, true) : coming;
+  }
+
+  #missing(
+    { quorum, placement: { owners, rebuilding = none, entering } }: OperationStart,
+    isRead: boolean,
+  ): readonly NodeId[] {
     // A node that is being refilled takes writes but answers no reads.
     const unread = entering === undefined ? rebuilding : [...rebuilding, ...entering];
-    const absent = op === "get" ? unread : none;
-    const needed = op === "get" ? quorum.r : quorum.w;
+    const absent = isRead ? unread : none;
+    const needed = isRead ? quorum.r : quorum.w;
     const missing = needed - (owners.length - absent.length);
     if (missing <= 0) return none;
     const coming = [...absent, ...(this.#view.entering?.() ?? [])];

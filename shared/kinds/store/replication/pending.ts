@@ -42,6 +42,8 @@ export interface OperationStart {
    * owners have, and it is in the store by then. `isEnough` is false when fewer than R of them have answered.
    */
   readonly resumeWrite?: ((fx: ReplicationEffects, found: Pending, isEnough: boolean) => void) | undefined;
+  /** For such a read: the other owners get no read repair. */
+  readonly skipsRepair?: boolean | undefined;
 }
 
 /** An operation that this node coordinates, until each node that was asked has answered, failed, or has a fallback. */
@@ -100,6 +102,7 @@ export const openPending = (
   writer: null,
   retainedBytes: 0,
   resumeWrite: start.resumeWrite,
+  skipsRepair: start.skipsRepair,
 });
 
 /** The message that gives `state` to another node. `origin` has coordinated the write. */

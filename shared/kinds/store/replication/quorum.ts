@@ -130,10 +130,14 @@ export function describeQuorumFailure(
   return `A ${op} needs ${what}, but ${answered}${listed(failed)} cannot be reached${instead}: try again later or ask for a smaller quorum.${effect}`;
 }
 
-/** Explains why an idempotent write was refused: too few owners have said whether they know it. */
-export function describeUncheckedRetry(asked: Pending): string {
-  const { needed } = asked;
-  return `A write with an Idempotency-Key needs ${needed} replies (r) first, so that it is not carried out twice, but only ${listed(respondents(asked))} responded: try again later, with the same Idempotency-Key.`;
+/** Explains why a write was refused: too few owners have responded to the read before it. */
+export function describeUnreadWrite({ op, token }: ClientRequest, read: Pending): string {
+  const responding = respondents(read);
+  const but = `but ${responding.length === 0 ? "no replica" : `only ${listed(responding)}`} responded`;
+  const replies = `needs ${read.needed} replies (r) first`;
+  if (token !== undefined)
+    return `A write with an Idempotency-Key ${replies}, so that it is not carried out twice, ${but}: try again later, with the same Idempotency-Key.`;
+  return `A ${op} without a context ${replies}, to find the key's values, ${but}: try again later, or send the context of an earlier read.`;
 }
 
 /** Explains why a request was given up that waited until other nodes had their place or their data. */

@@ -389,6 +389,7 @@ export class ReadPath {
   #finish(fx: ReplicationEffects, read: PendingRead): void {
     this.#early.delete(read);
     this.#options.memory.release(read);
+    if (read.skipsRepair === true) return;
     if (this.#options.config.readRepair === "off" || fx.rare.buggify("read repair left out")) return;
     for (const each of read.answers) repairAnswer(fx, this.#options, read, each, read.state);
   }

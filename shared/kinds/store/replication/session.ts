@@ -27,7 +27,7 @@ import { type KeyState, isContext, isNameOf } from "../../../clock/dotted.ts";
 import { descends, emptyClock, merge, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { Key, NodeId } from "../../../ids.ts";
 import { utf8Length } from "../../../text/utf8.ts";
-import type { Consistency, Session } from "./types.ts";
+import type { ClientRequest, Consistency, Session } from "./types.ts";
 
 /** The consistency levels that a request may ask for. */
 export const consistencies = ["eventual", "causal", "strong"] as const satisfies readonly Consistency[];
@@ -60,6 +60,10 @@ export function contextSeen(session: Session, key: Key): VectorClock {
   const name = nameOf(key);
   return Object.hasOwn(session, name) ? session[name]! : emptyClock;
 }
+
+/** For a causal write: the context that its client has seen of the key. */
+export const sessionContextOf = ({ key, consistency, session }: ClientRequest): VectorClock =>
+  consistency === "causal" && session ? contextSeen(session, key) : emptyClock;
 
 /**
  * True when a client of this session may read `state`. The state must contain or have overwritten everything that the

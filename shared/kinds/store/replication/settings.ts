@@ -65,6 +65,11 @@ const allSettings = z.strictObject({
     .describe(
       "False: a deleted key is forgotten at once, so it may come back. Only to show why tombstones are needed.",
     ),
+  readFirst: z
+    .boolean()
+    .describe(
+      "False: a delete, or a put under a merging strategy, without a context replaces only what its coordinator has. Only to show why they read first.",
+    ),
   tombstoneLifetime: settingDuration.describe(
     "A tombstone is not deleted before this age, and not within a day if the key has writes with a token.",
   ),
@@ -90,6 +95,7 @@ export const replicationDefaults: ReplicationSettings = {
   antiEntropyInterval: 10_000,
   conflicts: {},
   tombstones: true,
+  readFirst: true,
   tombstoneLifetime: 24 * 3_600_000,
   autoCleanup: false,
   consistency: "eventual",

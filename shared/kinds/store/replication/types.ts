@@ -27,8 +27,8 @@ export interface ClientRequest {
   /** Present on put: at most valueBytesMax bytes of UTF-8. */
   readonly value?: string;
   /**
-   * The context that the client had read. When absent, everything that the coordinator has seen, so that sequential
-   * writes do not conflict. An empty context makes a blind write, which is concurrent with all existing versions.
+   * The context that the client had read. When absent, see ./without-context. An empty context makes a blind write,
+   * which is concurrent with all existing versions.
    */
   readonly context?: VectorClock;
   readonly quorum?: Partial<Quorum>;
@@ -106,6 +106,8 @@ export type OperationErrorCode =
   | "bad_quorum"
   /** The context cannot come from this cluster. */
   | "bad_context"
+  /** A put without a context would replace a merged value. */
+  | "context_required"
   | "unavailable"
   | "leaving"
   /** A strong request that may not be forwarded reached another node than the leader. */

@@ -8,8 +8,8 @@
  *
  * If the key remembers the token of a request, the request is not carried out again. But its copies must still be sent,
  * because the first attempt may have ended before enough replicas had it. Another write with the same token is a
- * mistake of the client. It is refused as long as the first write can still be seen, because otherwise the answer would
- * confirm a write that was never made.
+ * mistake of the client. The record's digest reveals it, and it is refused, because otherwise the answer would confirm a
+ * write that was never made.
  *
  * If the key does not remember the token, the other owners are asked first (see coordinator). A first try that was
  * acknowledged with W copies is known to one of any R owners. So a retry is never carried out before R of them have said
@@ -29,14 +29,16 @@ import {
 } from "../../../clock/dotted.ts";
 import { descends, emptyClock, merge, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId } from "../../../ids.ts";
+import { sha256Hex } from "../../../text/sha256.ts";
 import type { ReplicationEffects } from "./effects.ts";
 import type { KeyStore } from "./key-store.ts";
 import type { OperationStart } from "./pending.ts";
 import { refusal } from "./quorum.ts";
-import { contextSeen, pastOf } from "./session.ts";
+import { pastOf, sessionContextOf } from "./session.ts";
 import { addedBy } from "./strategies/counter.ts";
 import { isMerged } from "./strategies/behaviours.ts";
 import type { ClientRequest, OperationError } from "./types.ts";
+import { lacksContext } from "./without-context.ts";
 
 export type Written =
   /**
@@ -58,7 +60,7 @@ export function writeVersion(
   const known = knownFor(request, store);
   const mark = token === undefined ? undefined : known.marks?.find((mark) => mark.token === token);
   if (mark !== undefined) {
-    if (isOtherWrite(request, known, mark.dot, store)) return { error: refusal("bad_value", tokenTaken) };
+    if (isOtherWrite(request, known, mark, store)) return { error: refusal("bad_value", tokenTaken) };
     fx.rare.reached("a request made twice");
     fx.local("repeated", { op, key, request: id }, { token: mark.token, dot: formatDot(mark.dot) });
     return { state: known, repeated: true };
@@ -86,6 +88,7 @@ export function writeVersion(
     dot: version.dot,
     at,
     ...(tick > 0 && { tick }),
+    digest: digestOfWrite(request),
     ...(added !== undefined && { added }),
   };
   const marks = joinMarks(known.marks, [own]);
@@ -100,10 +103,15 @@ export function writeVersion(
  */
 export function isKnownHere(store: KeyStore, request: ClientRequest): boolean {
   const { key, context, token } = request;
-  const known = store.get(key);
-  const isMarked = token === undefined || known.marks?.some((mark) => mark.token === token) === true;
-  return isMarked && descends(known.context, merge(context ?? emptyClock, sessionContextOf(request)));
+  const isMarked = token === undefined || isTokenKnown(store, request);
+  return (
+    isMarked && descends(store.get(key).context, merge(context ?? emptyClock, sessionContextOf(request)))
+  );
 }
+
+/** True when the key has an idempotency record of the request's token, so that the request will write nothing. */
+export const isTokenKnown = (store: KeyStore, { key, token }: ClientRequest): boolean =>
+  token !== undefined && store.get(key).marks?.some((mark) => mark.token === token) === true;
 
 /**
  * True when the write could lose against a version that its client had read. With last-write-wins only the stamp
@@ -118,26 +126,20 @@ export const contextOutOfReach =
   "No reachable replica has the version that the context names, so this write might lose against it: try again, or use another node.";
 
 /**
- * True when the first try of an idempotent write, if it was acknowledged, is certainly known to any R owners. Then the
- * write must not be carried out before so many have answered.
+ * True when any R owners certainly know every acknowledged write, including the first try of an idempotent write. Then a
+ * write that depends on those must not be carried out before so many have answered.
  */
-export function needsReadQuorum({
-  request: { token },
-  quorum: { n, r, w },
-  isSloppy,
-}: Pick<OperationStart, "request" | "quorum" | "isSloppy">): boolean {
-  return token !== undefined && !isSloppy && r + w > n;
+export function quorumsOverlap({ quorum: { n, r, w }, isSloppy }: OperationStart): boolean {
+  return !isSloppy && r + w > n;
 }
 
 /**
- * The request as it goes on when the owners were asked and have answered `found`. Without a context of its own, an
- * idempotent write replaces what they had then. If its first try arrives meanwhile, and other writes after it, it must
+ * The request as it goes on when the owners were asked and have answered with the context `found`. Without a context of
+ * its own, a write replaces what they had then. If its first try arrives meanwhile, and other writes after it, it must
  * not replace these.
  */
-export function withFoundContext(request: ClientRequest, found: KeyState): ClientRequest {
-  const { context, token } = request;
-  const isFree = context === undefined && Object.keys(sessionContextOf(request)).length === 0;
-  return isFree && token !== undefined ? { ...request, context: found.context } : request;
+export function withFoundContext(request: ClientRequest, found: VectorClock): ClientRequest {
+  return lacksContext(request) ? { ...request, context: found } : request;
 }
 
 /** The amount by which the write with this dot has changed a counter. */
@@ -149,16 +151,22 @@ function addedTo({ versions }: KeyState, dot: Dot): number | undefined {
 export const tokenTaken =
   "This Idempotency-Key was used for a different write of this key: repeat that write, or use a new Idempotency-Key.";
 
+/** The token is included, so that the records of a key do not show which of its values were equal. */
+const digestOfWrite = ({ token, op, value = "" }: ClientRequest): string =>
+  sha256Hex(`${token}\0${op}\0${value}`).slice(0, 16);
+
 /**
- * True when the version that was written under this token is still there and has another value. Merged values are
- * stored in another form, so they cannot be compared.
+ * A record without a digest can be compared only while its version is still there, and not at all if its value was
+ * merged. See `confirmsValue` in ./written for the response.
  */
 function isOtherWrite(
-  { op, key, value = "" }: ClientRequest,
+  request: ClientRequest,
   known: KeyState,
-  dot: Dot,
+  { dot, digest }: IdempotencyRecord,
   store: KeyStore,
 ): boolean {
+  if (digest !== undefined) return digest !== digestOfWrite(request);
+  const { op, key, value = "" } = request;
   const first = known.versions.find((version) => sameDot(version.dot, dot));
   if (first === undefined || isMerged(store.strategyOf(key))) return false;
   return first.value !== (op === "delete" ? null : value);
@@ -182,10 +190,6 @@ function knownFor(request: ClientRequest, store: KeyStore): KeyState {
  */
 const tooEarly =
   "This node does not have all writes of this key that the session has seen: try again, or use another node.";
-
-/** For a causal write: the context that its client has seen of the key. */
-const sessionContextOf = ({ key, consistency, session }: ClientRequest) =>
-  consistency === "causal" && session ? contextSeen(session, key) : emptyClock;
 
 /** The context that the write replaces: what its client had read or seen, or else everything that this node knows. */
 function contextOf(request: ClientRequest, known: KeyState): VectorClock {

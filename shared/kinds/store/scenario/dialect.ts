@@ -1,5 +1,6 @@
 /** What the store adds to the checking, playing and judging of scenarios. */
 import type { Dialect } from "../../../scenario/dialect.ts";
+import { upgradedDemonstration } from "./earlier-writes.ts";
 import { applicationIn } from "./expectations/application.ts";
 import { reducerMistake, storeJudges } from "./expectations/judges.ts";
 import { storeLoad } from "./plan/load.ts";
@@ -16,6 +17,7 @@ import type { StoreFault } from "./format.ts";
 
 export const storeDialect: Dialect = {
   problems: storeProblems,
+  upgraded: upgradedDemonstration,
   watch: (cluster) => new StoreWatch(cluster),
   load: storeLoad,
   repeatableWrites,

@@ -7,6 +7,7 @@ import { texts } from "../../../events/detail.ts";
 import type { Detail } from "../../../events/event.ts";
 import type { KindRecording, RecordedRequest } from "../../../scenario/dialect.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
+import { recordedCluster } from "./earlier-writes.ts";
 import { quorumOf } from "./quorum.ts";
 import { isStrong } from "./strong.ts";
 
@@ -15,6 +16,7 @@ export function storeRecording(cluster: Scenario["cluster"]): KindRecording {
   return {
     probeMs: membershipPresets[cluster.preset].probeInterval,
     hasPlainValues: (key) => strategies.of(key as Key) === "siblings",
+    clusterFor: (requests) => recordedCluster(cluster, requests),
     optionsOf: (request, recorded) =>
       recorded === null
         ? guessedOptions(request, quorumOf(cluster))
@@ -22,8 +24,12 @@ export function storeRecording(cluster: Scenario["cluster"]): KindRecording {
   };
 }
 
-/** Leaves out the options that change nothing: those that repeat the cluster's settings, and the R of a plain write. */
-function withoutUsual(options: Detail, { op, key }: RecordedRequest, cluster: Scenario["cluster"]): Detail {
+/** Leaves out the options that change nothing: those that repeat the cluster's settings, and the R of a write that does not read. */
+function withoutUsual(
+  options: Detail,
+  { op, key, detail }: RecordedRequest,
+  cluster: Scenario["cluster"],
+): Detail {
   const quorum = quorumOf(cluster);
   const { consistency = "eventual", sloppy = false } = cluster.replication ?? {};
   const usual: Record<string, unknown> = { sloppy };
@@ -31,7 +37,11 @@ function withoutUsual(options: Detail, { op, key }: RecordedRequest, cluster: Sc
   else if (isStrong({ key }, cluster)) usual["consistency"] = "strong";
   // With another N, the cluster's R and W may not be possible.
   if ((options["n"] ?? quorum.n) === quorum.n) {
-    const reads = op === "get" || "token" in options || options["consistency"] === "causal";
+    const reads =
+      op === "get" ||
+      detail["readsFirst"] === true ||
+      "token" in options ||
+      options["consistency"] === "causal";
     Object.assign(usual, quorum, !reads && { r: options["r"] });
   }
   return Object.fromEntries(Object.entries(options).filter(([name, value]) => value !== usual[name]));

@@ -35,7 +35,7 @@ type Blindness =
   /** This write came first. */
   | { readonly kind: "earlier" }
   /**
-   * Its client said what it had read, and the other write was not part of that. `isFound`: a write with a token got its
+   * Its client said what it had read, and the other write was not part of that. `isFound`: a write that read first got its
    * context from the replicas, and the other write arrived after that.
    */
   | { readonly kind: "unread"; readonly context: readonly string[]; readonly isFound?: true }

@@ -52,6 +52,8 @@ export const storeEvents = {
     if: optional(record(json)),
     /** What the client said it had read, as "node:counter"; absent when it left that to the coordinator. */
     context: optional(texts),
+    /** For a delete, or a put under a merging strategy, without `context`: whether it reads the replicas for one. */
+    readsFirst: optional(boolean),
     /**
      * On a lab's real nodes, what the client named itself: n, r, w, sloppy, consistency, token, if, forward and wait.
      * `session` is true when it continued a causal session.
@@ -75,7 +77,7 @@ export const storeEvents = {
     /**
      * In a lab, at the coordinator. `needed` is R or W. `silent` replicas have not responded so far, and `unavailable`
      * ones cannot. `standIns` are among `answered`. Blocking read repair waits for `holdersNeeded` replicas.
-     * `isBeforeWrite`: the quorum is that of the read with which a write with a token begins.
+     * `isBeforeWrite`: the quorum is that of the read before a write.
      */
     quorum,
     /** In a lab: the context that the client got, and the dots of the versions in the response. */

@@ -7,46 +7,46 @@ cluster:
   w: 2
   replication: { conflicts: { "": counter }, tombstoneLifetime: 20s, hintLifetime: 5s }
 steps:
-  - do: { put: { node: D, key: noise, value: "1", client: noise } }
-  - do: { put: { node: D, key: noise, value: "2", client: noise } }
-  - do: { put: { node: D, key: noise, value: "3", client: noise } }
-  - do: { put: { node: D, key: noise, value: "4", client: noise } }
-  - do: { put: { node: D, key: noise, value: "5", client: noise } }
-  - do: { put: { node: D, key: noise, value: "6", client: noise } }
-  - do: { put: { node: D, key: noise, value: "7", client: noise } }
-  - do: { put: { node: D, key: noise, value: "8", client: noise } }
-  - do: { put: { node: D, key: noise, value: "9", client: noise } }
-  - do: { put: { node: D, key: noise, value: "10", client: noise } }
-  - do: { put: { node: D, key: noise, value: "11", client: noise } }
-  - do: { put: { node: D, key: noise, value: "12", client: noise } }
-  - do: { put: { node: D, key: noise, value: "13", client: noise } }
-  - do: { put: { node: D, key: noise, value: "14", client: noise } }
-  - do: { put: { node: D, key: noise, value: "15", client: noise } }
-  - do: { put: { node: D, key: noise, value: "16", client: noise } }
-  - do: { put: { node: D, key: noise, value: "17", client: noise } }
-  - do: { put: { node: D, key: noise, value: "18", client: noise } }
-  - do: { put: { node: D, key: noise, value: "19", client: noise } }
-  - do: { put: { node: D, key: noise, value: "20", client: noise } }
-  - do: { put: { node: D, key: noise, value: "21", client: noise } }
-  - do: { put: { node: D, key: noise, value: "22", client: noise } }
-  - do: { put: { node: D, key: noise, value: "23", client: noise } }
-  - do: { put: { node: D, key: noise, value: "24", client: noise } }
-  - do: { put: { node: D, key: noise, value: "25", client: noise } }
-  - do: { put: { node: D, key: noise, value: "26", client: noise } }
-  - do: { put: { node: D, key: noise, value: "27", client: noise } }
-  - do: { put: { node: D, key: noise, value: "28", client: noise } }
-  - do: { put: { node: D, key: noise, value: "29", client: noise } }
-  - do: { put: { node: D, key: noise, value: "30", client: noise } }
-  - do: { put: { node: D, key: noise, value: "31", client: noise } }
-  - do: { put: { node: D, key: noise, value: "32", client: noise } }
-  - do: { put: { node: D, key: noise, value: "33", client: noise } }
-  - do: { put: { node: D, key: noise, value: "34", client: noise } }
-  - do: { put: { node: D, key: noise, value: "35", client: noise } }
-  - do: { put: { node: D, key: noise, value: "36", client: noise } }
-  - do: { put: { node: D, key: noise, value: "37", client: noise } }
-  - do: { put: { node: D, key: noise, value: "38", client: noise } }
-  - do: { put: { node: D, key: noise, value: "39", client: noise } }
-  - do: { put: { node: D, key: noise, value: "40", client: noise } }
+  - do: { put: { node: D, key: noise, value: "1", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "2", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "3", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "4", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "5", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "6", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "7", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "8", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "9", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "10", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "11", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "12", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "13", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "14", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "15", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "16", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "17", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "18", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "19", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "20", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "21", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "22", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "23", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "24", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "25", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "26", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "27", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "28", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "29", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "30", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "31", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "32", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "33", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "34", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "35", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "36", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "37", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "38", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "39", context: blind, client: noise } }
+  - do: { put: { node: D, key: noise, value: "40", context: blind, client: noise } }
   - do: { put: { node: D, key: k, value: "3", w: 3, client: one } }
   - do: { get: { node: A, key: k, client: one, as: three } }
   - do: { put: { node: A, key: k, value: "10", context: three, w: 3, client: one } }

@@ -42,6 +42,10 @@ export const keepsSiblings = (strategy: ConflictStrategy) =>
 export const isMerged = (strategy: ConflictStrategy) =>
   !keepsSiblings(strategy) && strategy !== "last-write-wins";
 
+/** Like `isMerged`, and also true for a merge function of the user. */
+export const mergesValues = (strategy: ConflictStrategy): boolean =>
+  isMerged(strategy) || strategy.startsWith("custom:");
+
 export class Strategies {
   /** The prefixes, longest first. */
   readonly #prefixes: readonly (readonly [prefix: string, strategy: ConflictStrategy])[];

@@ -4,7 +4,7 @@
  */
 import type { Key, NodeId } from "../../../../ids.ts";
 import type { Mutable } from "../../../../mutable.ts";
-import { Strategies } from "../../replication/strategies/behaviours.ts";
+import { mergesValues, Strategies } from "../../replication/strategies/behaviours.ts";
 import type { ConflictStrategy } from "../../replication/settings.ts";
 import type { Consistency, Quorum } from "../../replication/types.ts";
 import { quorumOf } from "../quorum.ts";
@@ -65,7 +65,9 @@ export function storeLoad(scenario: Scenario, draw: Draw): LoadWriter {
     }
     const isOfRaft = isStrong(where, scenario.cluster);
     const isCompared = name === "cas" && isOfRaft;
-    const isBased = draws(draw, load.contexts) && !isOfRaft && !(name !== "delete" && addsTo(strategy));
+    const needsContext = name !== "delete" && mergesValues(strategy);
+    const isBased =
+      (draws(draw, load.contexts) || needsContext) && !isOfRaft && !(needsContext && addsTo(strategy));
     if (isBased || isCompared) perform({ name: "get", value: { ...where, node: anyNode(), as: label } });
     const isOnce = isOfRaft || isCarriedOutOnce(where, scenario);
     const isRetried =

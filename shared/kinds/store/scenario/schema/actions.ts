@@ -62,7 +62,7 @@ export const readOptions = {
     .string()
     .optional()
     .describe(
-      'The name of an earlier operation whose context is sent, or "blind" for an empty one. By default, everything that the node has seen.',
+      'The name of an earlier operation whose context is sent, or "blind" for an empty one. By default, a put replaces what its coordinator has, and a delete reads the replicas first.',
     ),
   orBlind: z
     .boolean()

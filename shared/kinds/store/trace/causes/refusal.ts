@@ -38,6 +38,7 @@ const meanings: ReadonlyMap<string, string> = new Map([
   ["leaving", "A node that is stopping or leaving takes no new requests."],
   ["bad_quorum", "The request asked for a quorum that this cluster cannot form."],
   ["bad_context", "The request's context cannot have come from this cluster."],
+  ["context_required", "The key has a value under a merging strategy, and the put had no context."],
   ["bad_value", "The key's conflict strategy cannot use this value."],
   ["too_large", "The key already has too many concurrent versions."],
   ["session_too_large", "The client's session has too many keys."],

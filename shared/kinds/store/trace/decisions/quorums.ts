@@ -14,7 +14,7 @@ import { hasOrHave, quoted } from "./words.ts";
 /** The answers that a coordinator had when it answered. The lists are sorted by name. */
 interface Count {
   readonly isRead: boolean;
-  /** The answers are those of the read with which a write with a token begins. */
+  /** The answers are those of the read before a write. */
   readonly isBeforeWrite: boolean;
   readonly needed: number;
   readonly answered: readonly string[];
@@ -133,8 +133,7 @@ function whyMissed(count: Count, error: string): string | null {
   const { isRead, needed, answered, silent, unavailable, holdersNeeded, isRingChanging } = count;
   if (error === "not_yet" && isRead) return "no response has all writes that the client's session has seen";
   if (error !== "timed_out" && error !== "quorum_not_met") return null;
-  if (count.isBeforeWrite)
-    return `a write with a token reads first, ${ruleOf(count)}, and ${tooFewCounted(count)}`;
+  if (count.isBeforeWrite) return `the write reads first, ${ruleOf(count)}, and ${tooFewCounted(count)}`;
   const away = `${listed(unavailable)} ${unavailable.length === 1 ? "is" : "are"} not available`;
   const late = `no response has come from ${listed(silent, "or")} in time`;
   if (error === "timed_out") {

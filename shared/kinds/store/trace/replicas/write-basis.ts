@@ -29,10 +29,10 @@ export function strategyOf(eventLog: EventLog, key: string): ConflictStrategy {
 export function basisOf(eventLog: EventLog, asked: RecordedEvent): WriteBasis | null {
   const [{ key }, stored] = [asked, firstStored(eventLog, asked)];
   if (key === undefined || stored === undefined || strategyOf(eventLog, key) !== "siblings") return null;
-  const { context, sessionContext, options = {}, client } = detailOf(asked, "request");
+  const { context, sessionContext, options = {}, client, readsFirst } = detailOf(asked, "request");
   const sent = [context, sessionContext].flatMap((entries) => (entries ? [entries.map(partsOf)] : []));
-  // Only a node that records the client also tells of its session. With a token, the other owners have a say.
-  if (client === undefined || (sent.length === 0 && "token" in options)) return null;
+  // Only a node that records the client also tells of its session. In a read before the write, other owners have a say.
+  if (client === undefined || (sent.length === 0 && ("token" in options || readsFirst === true))) return null;
   const past = keyPast(eventLog, key, stored.at, stored);
   const own = past.held.get(stored.node)?.at(-1);
   const seen = merged(sent.length === 0 ? [own?.context ?? []] : sent);

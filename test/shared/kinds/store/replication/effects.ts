@@ -129,7 +129,7 @@ export function coordinatorOfA(
     status: (node) => statuses.get(node),
   };
   const awaited = new Set<NodeId>();
-  const store = new KeyStore(keys);
+  const store = new KeyStore(keys, settings);
   const operations = new OperationLog(a, []);
   const config = { ...replicationDefaults, ...settings, ...quorum, requestTimeout: 1_000 };
   const hints = new HintedHandoff({ node: a, config, view, store, restored: [] });

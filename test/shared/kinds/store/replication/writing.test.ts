@@ -130,7 +130,7 @@ describe("a request with a token", () => {
     expect(a.events("repeated")).toEqual([{ token: "t1", dot: formatDot(first.versions[0]!.dot) }]);
   });
 
-  it("is refused when it is another write than the first, as long as that can be seen", () => {
+  it("is refused when it is another write than the first", () => {
     const a = new Replica("a");
     const first = a.write("milk", { token: "t1" });
     expect(() => a.write("bread", { token: "t1" })).toThrow("bad_value");
@@ -138,6 +138,30 @@ describe("a request with a token", () => {
     expect(a.store.get(key)).toBe(first);
     const removed = a.write(null, { token: "t2" });
     expect(a.write(null, { token: "t2" })).toBe(removed);
+  });
+
+  it("is refused as another write after the first was overwritten, deleted or merged", () => {
+    const a = new Replica("a");
+    a.write("milk", { token: "put" });
+    a.write(null, { token: "delete" });
+    a.write("tea");
+    expect(() => a.write("bread", { token: "put" })).toThrow("bad_value");
+    expect(() => a.write(null, { token: "put" })).toThrow("bad_value");
+    expect(() => a.write("", { token: "delete" })).toThrow("bad_value");
+    const counting = new Replica("a", { "": "counter" });
+    counting.write("5", { token: "t" });
+    expect(() => counting.write("6", { token: "t" })).toThrow("bad_value");
+  });
+
+  it.each([
+    ["siblings", ["5", "6"]],
+    ["counter", ["11"]],
+  ] as const)("hides neither of two writes that two coordinators made under it: %s", (strategy, both) => {
+    const [a, b] = [new Replica("a", { "": strategy }), new Replica("b", { "": strategy })];
+    a.write("5", { token: "t" });
+    b.write("6", { token: "t" });
+    a.take(b);
+    expect(values(a)).toEqual(both);
   });
 
   it("is known wherever the key has come, for a day, however many others there were", () => {

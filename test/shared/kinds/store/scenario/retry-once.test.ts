@@ -53,6 +53,7 @@ const at = (where: string, write: string, more = "") =>
 
 function playLate(delay: keyof typeof delays, cluster: string, first: string, later: string) {
   const { node, timeout, faults, laterAt } = delays[delay];
+  const isSet = cluster.includes("k: set");
   const text = `
 name: An abandoned attempt is served late
 cluster: { nodes: [A, B, C, D], n: 3, ${cluster} }
@@ -61,7 +62,7 @@ planned:
   operations:
     - { at: 100ms, client: c1, do: ${at(node, first)} }
     - { at: ${laterAt}, client: c2, do: { get: { node: C, key: k21, as: seen } } }
-    - { at: ${laterAt}, client: c2, do: ${at("C", later, later === "delete" ? ", context: seen" : "")} }
+    - { at: ${laterAt}, client: c2, do: ${at("C", later, later === "delete" || isSet ? ", context: seen" : "")} }
     - { at: ${laterAt}, client: c2, do: { get: { node: C, key: k21 } } }
 steps:
   - do: ${faults}
@@ -80,7 +81,8 @@ it.each([
   ["forward", 1, "siblings", "red", "blue", ["red"]],
   ["forward", 1, "siblings", "red", "delete", ["red"]],
   ["forward", 1, "siblings", "delete", "blue", []],
-  ["forward", 1, "set", '["a"]', '["b"]', ['["a"]']],
+  // The late attempt has no context, so it is refused and removes nothing. The retry has added "a".
+  ["forward", 1, "set", '["a"]', '["b"]', ['["a","b"]']],
   ["responses", 2, "last-write-wins", "red", "blue", ["red"]],
   ["responses", 2, "last-write-wins", "red", "delete", ["red"]],
   ["responses", 2, "siblings", "red", "blue", ["blue"]],

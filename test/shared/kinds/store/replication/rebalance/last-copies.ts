@@ -125,6 +125,8 @@ export function watchLastCopies({
     const [acknowledged, served] = [new Set<string>(), new Set<string>()];
     const [deleted, mayBeDeleted] = [new Set<string>(), new Set<string>()];
     const dots = new Map<string, Dot>();
+    /** The keys whose acknowledged delete has missed the last acknowledged write. */
+    const undeleted: string[] = [];
     for (const { call, answer, as } of calls) {
       const { request } = call;
       if (request.kind !== "data") continue;
@@ -138,6 +140,7 @@ export function watchLastCopies({
       const dot = dots.get(request.key);
       const hasSeen = dot !== undefined && (answer.context?.[dot.node] ?? 0) >= dot.counter;
       if (request.op === "delete" && hasSeen && answer.values.length === 0) deleted.add(request.key);
+      if (request.op === "delete" && !hasSeen) undeleted.push(request.key);
       if (as !== "reader") continue;
       for (const value of answer.values ?? []) served.add(`${request.key}=${value}`);
     }
@@ -147,6 +150,7 @@ export function watchLastCopies({
     return {
       owed,
       leaves,
+      undeleted,
       lost: owed.filter((value) => !served.has(value)),
       returned: [...served].filter(
         (value) => deleted.has(keyOf(value)) && !destroyed.has(`${keyOf(value)}=${tombstone}`),

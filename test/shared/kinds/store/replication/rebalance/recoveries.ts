@@ -64,11 +64,20 @@ export function play(scenario: object, seed = 1) {
 
 const keysOf = (prefix: string, length: number) => Array.from({ length }, (_, index) => `${prefix}${index}`);
 const [kept, deleted, lone] = [keysOf("kept", 12), keysOf("deleted", 18), keysOf("lone", 6)];
+const missed = keysOf("missed", 4);
 const both = (action: (node: string) => object) => ["B", "C"].map(action);
 const puts = (keys: string[], w: number, value = "first") =>
   keys.map((key) => ({ put: { node: "A", key, value, w, context: "blind" } }));
 const withKeys = ["HANDOVER", "REPAIR", "REPAIRED"];
 const dropping = (message: string) => ({ rule: { do: "drop", message, name: message } });
+
+/** A misses acknowledged writes, and then coordinates their deletes, which have no context. */
+const deletesOfMissedWrites = ({ n, w }: { readonly n: number; readonly w: number }): object[] => [
+  { rule: { do: "drop", message: "REPLICATE", to: "A", name: "missed" } },
+  ...missed.map((key) => ({ put: { node: "B", key, value: "first", w, context: "blind" } })),
+  { "end-rule": "missed" },
+  ...missed.map((key) => ({ delete: { node: "A", key, w: n } })),
+];
 
 /** The steps before the start of A, and the actions after it. */
 function stepsOfFate(fate: Recovery["peers"]): [object[], object[]] {
@@ -129,6 +138,7 @@ function scenarioOf({ shape, harm, peers, missesPurge, sequel }: Recovery, seed:
     { after: "1s", do: [...puts([...kept, ...deleted], n), { snapshot: "early" }] },
     ...(isCut && missesPurge ? [{ do: flush }] : []),
     { after: "1s", do: deleted.map((key) => ({ delete: { node: "A", key, w: n } })) },
+    { do: deletesOfMissedWrites(shapes[shape]) },
     missesPurge
       ? { after: "10s", do: { snapshot: "purged" } }
       : { do: [dropping("REPLICATE"), ...puts(lone, 1), { "end-rule": "REPLICATE" }] },
@@ -146,7 +156,7 @@ function scenarioOf({ shape, harm, peers, missesPurge, sequel }: Recovery, seed:
     { when: { settled: true }, within: "60s", do: { snapshot: "settled" } },
     {
       after: "10s",
-      do: ["early", ...kept, ...deleted, ...lone].map((key) => ({
+      do: ["early", ...kept, ...deleted, ...missed, ...lone].map((key) => ({
         get: { node: "A", key, r: 1, as: "reader" },
       })),
     },
@@ -165,6 +175,7 @@ export function expectRecovery(recovery: Recovery, seed: number) {
   const outcome = recover(recovery, seed);
   const { broken, owed, lost, returned, isWarned } = outcome;
   expect({ broken, lost }).toEqual({ broken: null, lost: [] });
+  expect(outcome.undeleted).toEqual([]);
   // The other two may leave nothing of a disk.
   if (harm === "rebuild" || harm === "salvage") expect(owed).not.toEqual([]);
   const hasReplicas = shape !== "N = 1" && (peers === "healthy" || peers === "late");

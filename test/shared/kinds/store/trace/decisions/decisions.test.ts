@@ -52,8 +52,9 @@ it("gives a table dots from the moment at which the labels beside it have them",
 
 it("shows a tombstone as deleted, and ignores the copy that it has overtaken", async () => {
   const by = await begin();
-  await by.put(1, "milk");
-  void by.lab.send("data.delete", { node: "node-1", key: "cart" }).catch(() => undefined);
+  const { answer } = await by.put(1, "milk", { w: 1 });
+  const { context } = answer!;
+  void by.lab.send("data.delete", { node: "node-1", key: "cart", context }).catch(() => undefined);
   const { waiting } = await by.lab.call("hand.set", { on: true });
   expect((await shownBy(by)).cards).toContain("node-2: deleted {node-1: 2}");
   for (const { id } of waiting.filter(({ to }) => to === "node-2").toReversed())
