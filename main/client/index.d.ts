@@ -1140,7 +1140,7 @@ export type CommandParams = {
     after?: { offset: number; ordinal: number } | undefined;
     limit: number;
   };
-  /** Removes a node from the cluster and from the lab. If it is running, it leaves gracefully first. */
+  /** Removes a node from the cluster and from the lab. If it is running, it leaves gracefully first, and is refused while it has node-local rows. */
   "node.remove": { node: string };
   /**
    * Returns a node's data after a position of its log, and at its end. A long log is indexed first: call again while

@@ -8,6 +8,7 @@
  */
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { NodeId } from "../../shared/ids.ts";
+import { listed } from "../../shared/text/listed.ts";
 import { takeUpgrades } from "../http/upgrades.ts";
 import type { NodeStore } from "../storage/node-store.ts";
 import type { Notice } from "../terminal/notices.ts";
@@ -29,6 +30,8 @@ export interface DecommissionView {
     readonly keys_to_send: number;
     readonly waiting_for: readonly string[];
   };
+  /** The modules whose node-local tables have rows, and so keep the node from being removed. */
+  readonly local_tables?: readonly string[];
   /** Why the last decommission has failed. */
   readonly failure?: string;
 }
@@ -39,17 +42,30 @@ interface Outsider {
   readonly server: Server;
   readonly guard: Guard;
   readonly notice: Notice;
+  /** The modules that have node-local rows. Releases up to 0.10.7 decommissioned such a node. */
+  readonly localModules: readonly string[];
 }
 
 /** Answers for a decommissioned node from now on. Resolves when it may rejoin, with the server handed back. */
-export async function stayOut({ node, store, server, guard, notice }: Outsider): Promise<void> {
-  const advice = `Remove it and delete its data, or let it join again with "lightcone cluster rejoin".`;
+export async function stayOut({ node, store, server, guard, notice, localModules }: Outsider): Promise<void> {
+  const isNeeded = localModules.length > 0;
+  const advice = isNeeded
+    ? `Keep its data: it has the only copy of its node-local tables of ${listed(localModules)}. Let it join again with "lightcone cluster rejoin", and send it POST /api/v1/raft/take-over.`
+    : `Remove it and delete its data, or let it join again with "lightcone cluster rejoin".`;
   const { promise: rejoined, resolve } = Promise.withResolvers<void>();
-  const view = (status: DecommissionView["status"]): DecommissionView => ({ node_id: node, status });
+  const view = (status: DecommissionView["status"]): DecommissionView => ({
+    node_id: node,
+    status,
+    ...(isNeeded && { local_tables: localModules }),
+  });
   const rejoin = () => {
     store.decommission = null;
     resolve();
     return view("member");
+  };
+  const confirm = () => {
+    if (isNeeded) throw new HttpError("refused", `${node} is out of the cluster. ${advice}`);
+    return view("decommissioned");
   };
   const refusal: Route = [
     "read",
@@ -64,7 +80,7 @@ export async function stayOut({ node, store, server, guard, notice }: Outsider):
     routes: {
       [decommissionPath]: {
         GET: ["read", () => view("decommissioned")],
-        POST: ["operate", () => view("decommissioned")],
+        POST: ["operate", confirm],
         DELETE: ["operate", rejoin],
       },
       ...metricsRoute(() => [readyMetric(false)]),

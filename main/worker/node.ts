@@ -86,7 +86,9 @@ export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Pro
       await assertAlone({ identity, secret: options.secret, tls }, storage.store.address);
     storage.store.address = address;
     if (storage.store.decommission?.phase === "done") {
-      const rejoined = stayOut({ node, store: storage.store, server, guard, notice: callbacks.notice });
+      const { store } = storage;
+      const localModules = adapter.layout.refill?.unreplicatedModules(store.tables) ?? [];
+      const rejoined = stayOut({ node, store, server, guard, notice: callbacks.notice, localModules });
       replaying.end();
       await rejoined;
     }

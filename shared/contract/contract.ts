@@ -226,7 +226,7 @@ export const commandSchemas = {
   "clients.locate": z.object({ node: nodeIdSchema.nullable() }),
   /** Starts one more node, and returns its name. Without `zone`, it goes to the zone with the fewest nodes. */
   "node.add": zone.partial(),
-  /** Removes a node from the cluster and from the lab. If it is running, it leaves gracefully first. */
+  /** Removes a node from the cluster and from the lab. If it is running, it leaves gracefully first, and is refused while it has node-local rows. */
   "node.remove": node,
   /** Deletes the data directory of a node that is not running. This cannot be undone. */
   "node.wipe": node,

@@ -49,14 +49,22 @@ export function nodeHandlers(cluster: () => LabCluster) {
       offerUndo(running, "add", node);
       return { node };
     },
-    "node.remove": ({ node }) => cluster().faults.remove(node),
+    "node.remove": ({ node }) => remove(cluster(), node),
     "node.wipe": ({ node }) => cluster().faults.wipe(node),
     "node.clock": ({ node, offset, drift = 0 }) => setClock(cluster(), node, offset, drift),
     "disk.fault": ({ node, fault }) => breakDisk(cluster(), node, fault),
   } satisfies Partial<Handlers>;
 }
 
-function offerUndo({ faults, undo, supervisor }: LabCluster, name: FaultWith<"offer">, node: string): void {
+/** A scenario's `remove` is a fault, which takes the node's disk on purpose, and does not come here. */
+async function remove({ backend, faults, supervisor }: LabCluster, node: string): Promise<void> {
+  const refusal = supervisor.get(node).status === "running" ? await backend.whyNotRemovable?.(node) : null;
+  if (typeof refusal === "string") throw new LabError("refused", refusal);
+  await faults.remove(node);
+}
+
+function offerUndo(cluster: LabCluster, name: FaultWith<"offer">, node: string): void {
+  const { faults, undo, supervisor } = cluster;
   const row = faultTable[name];
   const { status, ...words } = row.offer(node);
   const by = row.undo(node as NodeId).name;
@@ -64,7 +72,10 @@ function offerUndo({ faults, undo, supervisor }: LabCluster, name: FaultWith<"of
     ...words,
     node,
     stands: standing(supervisor, node, status),
-    undo: () => (by === "restart" ? faults.restart(node, "keep") : faults[by](node)),
+    undo() {
+      if (by === "remove") return remove(cluster, node);
+      return by === "restart" ? faults.restart(node, "keep") : faults[by](node);
+    },
   });
 }
 

@@ -103,6 +103,8 @@ export interface LabBackend {
   isReady?(nodes: readonly LabNode[]): boolean;
   /** Present when it collects how long each successful request took. */
   readonly clientTimes?: { recordIn(recorder: LabRecorder): void };
+  /** Why the removal of this running node would lose data; null when it would not. */
+  whyNotRemovable?(node: string): Promise<string | null>;
   /** For a kind with the feature "keys". */
   data(node: string, request: DataRequest): Promise<DataAnswer>;
   call(node: string, request: Tagged): Promise<unknown>;

@@ -1,4 +1,4 @@
-/** Broken cores of other files, to show that the checks still find them when the load has a retrying client. */
+/** Broken cores of retried calls, and those of other files, to show that a load with a retrying client still finds them. */
 import { raftCores } from "./raft.ts";
 import { replicaCores } from "./replicas.ts";
 import type { BrokenCore } from "./types.ts";
@@ -17,6 +17,16 @@ const withoutKeys = (...wanted: Parameters<typeof withClient>): BrokenCore => ({
 });
 
 export const retryCores: readonly BrokenCore[] = [
+  {
+    name: "local-call-forgotten-at-a-restart",
+    rule: "the idempotency record of a call on node-local tables is durable",
+    edits: [
+      { file: "shared/kinds/store/replica/call-records.ts", find: "this.#save(token, record);", put: "" },
+    ],
+    scenario: "local-call-retried",
+    breaks: "as: retry",
+    within: 1,
+  },
   withClient("requests-repeated", "retrying-clients", "explained-reads", 4),
   withClient("raft-retry-carried-out-again", "retrying-clients", "model: kv", 2),
   withClient("siblings-dropped", "retrying-with-small-quorums", "no-lost-writes"),

@@ -12,7 +12,7 @@ import { listed } from "../../../../shared/text/listed.ts";
 import { bytesText } from "../../../../shared/text/size.ts";
 import { addCredentialFlags, type CredentialFlags, readCredentials } from "../../../http/credentials.ts";
 import { NodeClient } from "../../../http/node-client.ts";
-import { SnapshotClient } from "../lab/snapshots/client.ts";
+import { SnapshotClient, type TableFlags } from "../lab/snapshots/client.ts";
 import { SnapshotFolder } from "../storage/cluster-snapshots/folder.ts";
 import { summaryOf } from "../storage/cluster-snapshots/manifest.ts";
 import { isDirectory } from "../../../storage/directory-contents.ts";
@@ -23,7 +23,7 @@ import { abortOnInterrupt, onInterrupts } from "../../../worker/interrupts.ts";
 const actions = ["take", "list", "verify", "collect", "restore", "delete"] as const;
 type Action = (typeof actions)[number];
 
-interface Flags extends CredentialFlags {
+interface Flags extends CredentialFlags, TableFlags {
   readonly url: string;
   readonly note?: string;
   readonly out?: string;
@@ -37,6 +37,8 @@ const pollMs = 100;
 /** How often a command that takes long says so. */
 const reminderMs = 10_000;
 
+const repeated = (value: string, earlier: readonly string[] = []): string[] => [...earlier, value];
+
 export function clusterSnapshotCommand(): Command {
   const snapshots = new Command("cluster-snapshot")
     .addArgument(new Argument("<action>", "what to do").choices(actions))
@@ -44,6 +46,12 @@ export function clusterSnapshotCommand(): Command {
     .option("--url <address>", "any node of the cluster", "localhost:8081")
     .option("--note <text>", "for take: a note that the list shows")
     .option("--out <folder>", "for collect: a new or empty folder")
+    .option(
+      "--move-tables <from=to>",
+      "for restore: put a node's local tables on another node; repeatable",
+      repeated,
+    )
+    .option("--skip-tables <node>", "for restore: leave a node's local tables out; repeatable", repeated)
     .option("--json", "print the result as JSON");
   return addCredentialFlags(snapshots)
     .addHelpText("after", helpText)
@@ -68,14 +76,17 @@ const interrupted =
   "The command was interrupted, and has left no files: run it again to collect the snapshot.";
 
 const helpText = `
-A restore gives every key and replicated table its values from the snapshot, and deletes keys that were created since.
+A restore gives every key and table its values from the snapshot, and deletes keys that were created since.
 It first takes another snapshot, with which you can go back. Ctrl+C cancels it, and it is safe to repeat.`;
 
-function mistakeIn(action: Action, name: string | undefined, { note, out }: Flags): string | null {
+function mistakeIn(action: Action, name: string | undefined, flags: Flags): string | null {
+  const { note, out, moveTables, skipTables } = flags;
   const needsName = action !== "take" && action !== "list";
   if (needsName !== (name !== undefined))
     return needsName ? `${action} needs the id of a snapshot` : `${action} does not take a snapshot's name`;
   if (note !== undefined && action !== "take") return "--note is only for take";
+  if ((moveTables ?? skipTables) !== undefined && action !== "restore")
+    return "--move-tables and --skip-tables are only for restore";
   if (action !== "collect") return out === undefined ? null : "--out is only for collect";
   if (out === undefined) return "collect needs --out <folder>";
   const isFree = !existsSync(out) || (isDirectory(out) && readdirSync(out).length === 0);
@@ -117,7 +128,7 @@ async function carryOut(
       return [{ id, folder: out }, `Snapshot ${id} is collected in ${out}.`];
     }
     case "restore": {
-      const ended = await restore(client, folder === null ? name : await client.upload(folder));
+      const ended = await restore(client, folder === null ? name : await client.upload(folder), flags);
       return [ended, ended.message];
     }
     case "delete": {
@@ -130,7 +141,7 @@ async function carryOut(
   }
 }
 
-async function restore(client: SnapshotClient, id: string): Promise<RestoreProgress> {
+async function restore(client: SnapshotClient, id: string, flags: TableFlags): Promise<RestoreProgress> {
   const status = new StatusLine();
   let isCancelled = false;
   onInterrupts(
@@ -138,7 +149,7 @@ async function restore(client: SnapshotClient, id: string): Promise<RestoreProgr
     () => (isCancelled = true),
     () => process.exit(130),
   );
-  let progress = await client.beginRestore(id);
+  let progress = await client.beginRestore(id, flags);
   while (isRestoring(progress)) {
     if (status.isTerminal) status.show(progress.message);
     await sleep(pollMs);

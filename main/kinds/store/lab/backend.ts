@@ -7,6 +7,7 @@ import { withoutAbsent } from "../../../../shared/fields.ts";
 import { Readiness } from "../../../../shared/kinds/store/lab/readiness.ts";
 import type { StoreSettings } from "../../../../shared/kinds/store/lab/settings.ts";
 import type { GroupStatus, RaftOrder, StoreOperator } from "../../../../shared/kinds/store/lab/types.ts";
+import { whyNotRemovable } from "../../../../shared/kinds/store/tables/local-rows.ts";
 import type { LabCluster } from "../../../../shared/lab/cluster.ts";
 import type { DataRequest, LabNode } from "../../../../shared/lab/types.ts";
 import type { CallAnswer, ClientCall } from "../../../../shared/scenario/run.types.ts";
@@ -28,6 +29,7 @@ const viewPageSchema = z.object({
   view: z.looseObject({ keys: z.array(z.unknown()) }),
   next: z.string().nullable(),
 });
+const decommissionSchema = z.object({ node_id: z.string(), local_tables: z.array(z.string()).default([]) });
 const viewKeysMax = 10_000;
 const raftSchema = z.object({
   groups: z.array(
@@ -138,6 +140,11 @@ export class StoreBackend extends WorkerBackend implements StoreOperator {
     const body = await this.#get(node, "/api/v1/raft").catch(() => null);
     const groups = raftSchema.safeParse(body).data?.groups ?? [];
     return groups.map(({ voters_pinned: isPinned, ...group }) => ({ ...group, isPinned }));
+  }
+
+  async whyNotRemovable(node: string): Promise<string | null> {
+    const body = await this.#get(node, "/api/v1/decommission");
+    return whyNotRemovable(node, readBody(node, body, decommissionSchema).local_tables);
   }
 
   async steer(node: string, { kind, ...body }: RaftOrder): Promise<void> {

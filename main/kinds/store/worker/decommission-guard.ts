@@ -8,6 +8,7 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeId } from "../../../../shared/ids.ts";
+import { whyNotRemovable } from "../../../../shared/kinds/store/tables/local-rows.ts";
 import { plural } from "../../../../shared/text/phrases.ts";
 import type { NodeStore } from "../../../storage/node-store.ts";
 import type { Drain } from "../../../worker/http/drain.ts";
@@ -82,10 +83,10 @@ export class DecommissionGuard {
 
   /** What forbids even a forced decommission. */
   get #obstacle(): string | null {
-    const { node, options } = this.#node.subject;
+    const { node, options, replica } = this.#node.subject;
     if (options.controlFd !== null) return `${node} belongs to a lab: remove it there.`;
     if (this.intention === "going") return `${node} is stopping: start it again first.`;
-    if (this.#serving.length > 0) return null;
+    if (this.#serving.length > 0) return whyNotRemovable(node, replica.localModules);
     return `No other node serves, so none could take over the keys of ${node}.`;
   }
 

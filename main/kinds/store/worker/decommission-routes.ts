@@ -6,7 +6,12 @@ import type { HandlerWith, Routes } from "../../../worker/http/router.ts";
 import { readBody } from "./raft-routes.ts";
 import type { Service } from "./service.ts";
 
-function view({ subject: { node, replica }, store }: Service): DecommissionView {
+function view(service: Service): DecommissionView {
+  const { localModules } = service.subject.replica;
+  return { ...stateOf(service), ...(localModules.length > 0 && { local_tables: localModules }) };
+}
+
+function stateOf({ subject: { node, replica }, store }: Service): DecommissionView {
   const mark = store.decommission;
   if (mark === null) return { node_id: node, status: "member" };
   if (mark.phase === "failed") return { node_id: node, status: "member", failure: mark.reason };

@@ -4,6 +4,7 @@ import { isPartMessage } from "../../../../shared/kinds/store/cluster-snapshots/
 import { recoveredEvent } from "../../../../shared/kinds/store/replica/recovered-event.ts";
 import type { Replica } from "../../../../shared/kinds/store/replica/replica.ts";
 import type { MessageBody } from "../../../../shared/kinds/store/replica/types.ts";
+import { hasLocalRows } from "../../../../shared/kinds/store/tables/local-rows.ts";
 import type { NodeInput } from "../../../../shared/node/types.ts";
 import { now } from "../../../time.ts";
 import type { Extension, NodeParts } from "../../../worker/adapter.ts";
@@ -49,7 +50,7 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
   let hasStarted = false;
   return {
     ...stepHooks(parts, replica, dataLimit, new ManySiblings(notice, now)),
-    ...leaveAdvice(replica),
+    ...leaveAdvice(node, replica),
     api: {
       readiness: replica,
       data: (target, request, response) => handleData(service.data, target, request, response),
@@ -143,17 +144,24 @@ function bringsWrites(input: NodeInput): boolean {
 }
 
 const leaveAdvice = (
+  node: NodeId,
   replica: Replica,
 ): Pick<Extension, "adviceOnInterrupt" | "noticesOfLeave" | "whyStillNeeded"> => ({
   adviceOnInterrupt: () => replica.leave?.advice ?? null,
   whyStillNeeded() {
     const { outcome, voteWarning } = replica.leave!.end!;
+    // A call may have added rows after the decommission began.
+    if (outcome === "left" && replica.localModules.length > 0)
+      return `it ${hasLocalRows(replica.localModules)}, which POST /api/v1/raft/take-over would move`;
     if (outcome === "left")
       return voteWarning === null ? null : "a Raft group has no quorum without its vote";
     return replica.leave!.withholding ?? "the other nodes have not taken over its keys";
   },
   noticesOfLeave() {
     const { advice = null, voteWarning = null } = replica.leave?.end ?? {};
-    return [voteWarning, replica.failure === null ? advice : null].filter((line) => line !== null);
+    const { localModules } = replica;
+    const tables =
+      localModules.length === 0 ? null : `${node} ${hasLocalRows(localModules)}. Keep its data directory.`;
+    return [voteWarning, replica.failure === null ? advice : null, tables].filter((line) => line !== null);
   },
 });

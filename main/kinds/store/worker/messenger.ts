@@ -9,14 +9,16 @@ import type { PartMessage } from "../../../../shared/kinds/store/cluster-snapsho
 import type { StoreHost } from "./ask-strong.ts";
 import type { Subject } from "./views.ts";
 import type { KeeperAnswers, KeeperQuestion } from "./snapshots/keeper.ts";
+import type { LocalWriteQuestion } from "./snapshots/local-writes.ts";
 
 /** Whether a node stays in the cluster (./decommission-guard). */
 export type Intention = "staying" | "asking" | "going";
 
-type Question = KeeperQuestion | { readonly kind: "intention" };
+type Question = KeeperQuestion | LocalWriteQuestion | { readonly kind: "intention" };
 
 interface Answers extends KeeperAnswers {
   intention: Intention;
+  "write-local": void;
 }
 
 type Responder = (question: Question) => Promise<unknown>;

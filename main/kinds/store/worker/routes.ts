@@ -206,7 +206,7 @@ async function handleCall(
 ): Promise<void> {
   const [module = "", reducer = ""] = namesIn(path, callPath);
   const args = await readArguments(request);
-  const token = isReplicated ? tokenOf(request) : undefined;
+  const token = tokenOf(request);
   await admitted(host.queue, request.socket);
   await new Promise<void>((resolve) => {
     host.call<CallOutcome>({ kind: "call", module, reducer, args, isReplicated, token }, (outcome, id) => {

@@ -28,6 +28,7 @@ import type { DataService } from "./data-routes.ts";
 import { DecommissionGuard } from "./decommission-guard.ts";
 import { Messenger } from "./messenger.ts";
 import { Keeper } from "./snapshots/keeper.ts";
+import { localWriter } from "./snapshots/local-writes.ts";
 import type { Merges } from "./merges/merges.ts";
 import type { StoreOptions } from "./options.ts";
 import { ClusterSnapshots } from "./snapshots/service.ts";
@@ -75,9 +76,11 @@ export function serviceOf(parts: NodeParts, own: StoreParts): Service {
   const operations = new OperationMetrics();
   const replication = new ReplicationMetrics();
   const keeper = new Keeper(subject, schema.versions);
-  const messenger: Messenger = new Messenger(subject, host, (question) =>
-    question.kind === "intention" ? Promise.resolve(guard.intention) : keeper.answer(question),
-  );
+  const writeLocal = localWriter(host);
+  const messenger: Messenger = new Messenger(subject, host, (question) => {
+    if (question.kind === "intention") return Promise.resolve(guard.intention);
+    return question.kind === "write-local" ? writeLocal(question) : keeper.answer(question);
+  });
   const guard = new DecommissionGuard({
     subject,
     store,

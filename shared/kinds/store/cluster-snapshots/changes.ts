@@ -13,6 +13,7 @@ import { groupOfKey } from "../strong/charter.ts";
 import {
   inBatches,
   type RaiseVersions,
+  type StoredRow,
   type TransactionStep,
   type Transaction,
 } from "../strong/operations.ts";
@@ -105,14 +106,22 @@ export function strongChanges(wanted: Content, present: Content): StrongChange[]
       write: { kind: "transaction", compare: [], success, failure: [] },
       count: success.length,
     }));
-  return [...transactions, ...tableChanges(wanted, present)];
+  return [...transactions, ...tableChanges(wanted.rows, present.rows)];
 }
 
-/** All rows are replaced if one differs. Otherwise a transfer during the restore could be taken back by half. */
-function tableChanges({ rows: wanted }: Content, { rows: present }: Content): StrongChange[] {
-  const { length: count } = keysOfBoth(wanted, present)
+/**
+ * All rows are replaced if one differs. Otherwise a transfer during the restore could be taken back by half. `others`
+ * counts further differences that the same writes remove.
+ */
+export function tableChanges(
+  wanted: ReadonlyMap<string, StoredRow>,
+  present: ReadonlyMap<string, StoredRow>,
+  others = 0,
+): { readonly write: ReplaceRows; readonly count: number }[] {
+  const { length } = keysOfBoth(wanted, present)
     .filter((name) => canonicalText(wanted.get(name)) !== canonicalText(present.get(name)))
     .toArray();
+  const count = length + others;
   if (count === 0) return [];
   return replacementsOf(wanted, rowsBatchSize).map((write) => ({
     write,

@@ -8,6 +8,8 @@ import type { Key } from "../../../ids.ts";
 import type { Hint } from "../replication/types.ts";
 import { replicatedName } from "../tables/modules/strong.ts";
 import type { Mutation, Row } from "../../../node/tables/types.ts";
+import type { Picture } from "../../../node/tables/tables.ts";
+import { type OwnTables, ownTablesRow, takeOverPrefix } from "../strong/rows.ts";
 import type { StrongStore } from "../strong/store.ts";
 
 /** What decides how the parts of a snapshot are combined. */
@@ -23,7 +25,7 @@ export interface LocalSnapshot {
   readonly facts: CutFacts;
   readonly clock: VectorClock;
   readonly keyCount: number;
-  /** Eventual keys, hints, strong keys and replicated tables. It can be read once. */
+  /** Eventual keys, hints, strong keys, and replicated and node-local tables with their take-overs. It can be read once. */
   rows(): Generator<Mutation>;
   close(): void;
 }
@@ -32,9 +34,12 @@ interface NodeData extends Pick<LocalSnapshot, "clock">, Pick<CutFacts, "hasItsK
   readonly keys: ReadonlyMap<Key, KeyState>;
   readonly hints: readonly Hint[];
   readonly strong: Pick<StrongStore, "charter" | "groups">;
+  /** The node-local tables. The cut closes it. */
+  readonly local: Picture;
+  readonly ownTables: OwnTables;
 }
 
-export function cutOf({ keys, hints, strong, clock, hasItsKeys }: NodeData): LocalSnapshot {
+export function cutOf({ keys, hints, strong, local, ownTables, clock, hasItsKeys }: NodeData): LocalSnapshot {
   const names = [...keys.keys()];
   const states = [...keys.values()];
   const pictures = strong.groups.map(({ machine }) => machine.tables.picture());
@@ -57,13 +62,21 @@ export function cutOf({ keys, hints, strong, clock, hasItsKeys }: NodeData): Loc
           row: hint as unknown as Row,
         };
       for (const picture of pictures) {
-        for (let [row] = picture.take(1); row !== undefined; [row] = picture.take(1))
-          if (row.module !== "strong" || row.table === "keys")
+        for (const row of rowsOf(picture))
+          if (row.module !== "strong" || row.table === "keys" || isTakeOver(row))
             yield { ...row, module: replicatedName(row.module) };
       }
+      yield ownTablesRow(ownTables);
+      yield* rowsOf(local);
     },
     close() {
-      for (const picture of pictures) picture.close();
+      for (const picture of [...pictures, local]) picture.close();
     },
   };
+}
+
+const isTakeOver = ({ table, key }: Mutation): boolean => table === "facts" && key.startsWith(takeOverPrefix);
+
+function* rowsOf(picture: Picture): Generator<Mutation> {
+  for (let [row] = picture.take(1); row !== undefined; [row] = picture.take(1)) yield row;
 }

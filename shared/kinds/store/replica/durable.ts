@@ -7,7 +7,7 @@
  *
  * Tables: `kv.keys`: key to KeyState, with its provenance; `kv.hints`: "target key" to Hint; `node.self`: incarnation,
  * members, topology, broadcast, ring, purges, and the marks `aside`, `rebuild` and `refill`; `node.held`: id to HeldRow.
- * Reducers and Raft make mutations themselves.
+ * Reducers, their idempotency records (`node.calls`) and Raft make mutations themselves.
  */
 import type { BroadcastState } from "../broadcast/types.ts";
 import type { KeyState } from "../../../clock/dotted.ts";
@@ -106,6 +106,7 @@ export function restoredFrom({ tables, clock, operations, isUnflushed }: Disk): 
     operations: operations as readonly OperationLogItem[],
     broadcast: clock === null ? null : own<BroadcastState | null>("broadcast", null),
     tables: tables.rowsBeside(["kv", "node"]),
+    ...(tables.size("node", "calls") > 0 && { calls: tables.rows("node", "calls") }),
     rebuild: own("rebuild", false),
     ...(tables.size("node", "held") > 0 && { held: heldIn(tables) }),
     ...(isUnflushed && { isUnflushed }),
@@ -134,6 +135,7 @@ export function* keptOnRebuild(tables: Tables, lastPurge = lastPurgeIn(tables)):
     return { module: "node", table: "held", key: id, row: asRow({ ...row, id }) };
   };
   yield* tables.rows("node", "self");
+  yield* tables.rows("node", "calls");
   yield* tables.rows("kv", "forgotten");
   yield* tables.rowsBeside(["kv"]).filter((row) => belongsToRaft(row.module) && !isMemberName(row));
   yield* heldIn(tables).map(hold);

@@ -27,6 +27,8 @@ import type { StrongStore } from "../strong/store.ts";
 import type { StrongEffects } from "../strong/types.ts";
 import { aboutMembership } from "./describe.ts";
 import type { StoreOutbox } from "./outbox.ts";
+import type { Calls } from "./calls.ts";
+import type { StrongRequests } from "./strong-requests.ts";
 import type { Parts } from "./parts.ts";
 import { createRandom } from "../../../random.ts";
 import type { About, Destination } from "../../../node/types.ts";
@@ -195,13 +197,24 @@ export function cutterEffects(
   node: NodeId,
   out: StoreOutbox,
   { store, hints, records }: Parts,
-  strong: StrongStore,
+  requests: StrongRequests,
+  calls: Calls,
 ): CutterEffects {
   return {
     picture: () => {
       const own = records.get(node);
       const hasItsKeys = own !== undefined && hasData(own);
-      return cutOf({ keys: store.all, hints: hints.all(), strong, clock: out.stamps.stamp, hasItsKeys });
+      const { store: strong, ownTables } = requests;
+      const clock = out.stamps.stamp;
+      return cutOf({
+        keys: store.all,
+        hints: hints.all(),
+        strong,
+        local: calls.picture(),
+        ownTables,
+        clock,
+        hasItsKeys,
+      });
     },
     mark: (epoch) => (out.cut = epoch),
     save: (mutation) => out.save(mutation),

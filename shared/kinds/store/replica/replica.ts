@@ -94,6 +94,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   readonly #options = new RequestOptions();
   readonly #parts: Parts;
   readonly #application: Broadcast;
+  readonly #calls: Calls;
   readonly #strong: StrongRequests;
   readonly #cutter: Cutter;
   readonly #readiness: Readiness;
@@ -132,14 +133,14 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     this.#treeReports = new TreeReports(this.#parts);
     this.#application = new Broadcast(node, restored.broadcast);
     const rows = Map.groupBy(restored.tables ?? [], ({ module }) => belongsToRaft(module));
-    const calls = new Calls(config, rows.get(false) ?? [], this.#out);
+    this.#calls = new Calls(config, rows.get(false) ?? [], restored, this.#out);
     const strong = strongEffects(config, this.#out, rare, this.#parts, (to) => this.#findDestination(to));
-    this.#strong = new StrongRequests(config, this.#out, this.#parts, calls, strong);
+    this.#strong = new StrongRequests(config, this.#out, this.#parts, this.#calls, strong);
     this.#readiness = new Readiness(config, this.#parts, this.#strong.store);
     this.#raftRows = rows.get(true) ?? [];
     this.#cutter = new Cutter(
       this.#raftRows,
-      cutterEffects(node, this.#out, this.#parts, this.#strong.store),
+      cutterEffects(node, this.#out, this.#parts, this.#strong, this.#calls),
     );
     const { coordinator, store } = this.#parts;
     const destination = (to: NodeId) => this.#destination(to);
@@ -326,6 +327,11 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     return this.#strong.areTablesReplicated;
   }
 
+  /** The modules that have rows in this node's local tables, of which no other node has a replica. */
+  get localModules(): readonly string[] {
+    return this.#calls.modulesWithRows;
+  }
+
   /** All known members, including this node, by node id. */
   members(): readonly Member[] {
     return this.#parts.membership.members();
@@ -414,6 +420,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
         this.#parts.tick(this.#replicationEffects);
         this.#strong.store.tick();
         this.#cutter.tick(now);
+        this.#calls.records.expire();
         break;
       case "message":
         this.#receive(input.envelope);

@@ -18,13 +18,15 @@ import { isTracedWhole, tracedValue } from "../../../events/traced-value.ts";
 import type { ClientRequest } from "../replication/types.ts";
 import type { Module } from "../../../node/tables/module.ts";
 import { builtInModules } from "../tables/modules.ts";
+import type { CallOutcome } from "../tables/runtime.ts";
 import { problemOfRow } from "../tables/rows.ts";
 import type { Mutation, Row } from "../../../node/tables/types.ts";
 import { operationText } from "../strong/describe.ts";
 import { keyError, keyResult, operationOf, servedBy } from "../strong/key-answers.ts";
 import { storedRowOf } from "../strong/machine.ts";
 import { failure, keysOf, type Operation, type Outcome } from "../strong/operations.ts";
-import { raftRow } from "../strong/rows.ts";
+import type { ReplaceLocalRows } from "../strong/replace-rows.ts";
+import { type OwnTables, ownTablesRow } from "../strong/rows.ts";
 import { StrongStore } from "../strong/store.ts";
 import type { StrongEffects, StrongRequest } from "../strong/types.ts";
 import { addsData, callAddsData } from "./admission.ts";
@@ -34,8 +36,8 @@ import type { StoreOutbox } from "./outbox.ts";
 import type { Parts } from "./parts.ts";
 import type { ReplicaConfig, StrongAsk, TableCall, TableQuery } from "./types.ts";
 
-/** The row `own-tables`: whether the node's own rows were ever taken over, and the take-over that is not decided yet. */
-type OwnTables = { readonly wereTaken: boolean; readonly taking: string | null };
+export const frozenByTakeOver = (node: NodeId): string =>
+  `The tables of ${node} cannot change while they are being taken over. To finish that, send POST /api/v1/raft/take-over again.`;
 
 export class StrongRequests {
   readonly store: StrongStore;
@@ -72,6 +74,10 @@ export class StrongRequests {
   /** True when requests that do not name a consistency mean the replicated tables of a module. */
   get areTablesReplicated(): boolean {
     return this.#ownTables.wereTaken || isStrongKey(this.#consistency, "");
+  }
+
+  get ownTables(): OwnTables {
+    return this.#ownTables;
   }
 
   begin(saved: readonly Mutation[]): void {
@@ -125,7 +131,10 @@ export class StrongRequests {
   call(request: RequestId, call: TableCall): void {
     const { module, reducer, args = {}, isReplicated = this.areTablesReplicated, token } = call;
     const { refusal } = this.#parts.memory;
-    if (isReplicated) {
+    const { wereTaken, taking } = this.#ownTables;
+    const earlier = this.#calls.earlierOutcome(call, isReplicated, wereTaken);
+    if (earlier !== undefined) this.#out.answer(request, earlier);
+    else if (isReplicated) {
       const seed = Math.floor(this.#fx.random() * 2 ** 32);
       this.#submit(
         request,
@@ -134,11 +143,8 @@ export class StrongRequests {
       );
     } else if (refusal !== null && callAddsData(this.modules, call))
       this.#out.answer(request, failure(refusal.code, refusal.message));
-    else if (this.#ownTables.taking === null) this.#calls.call(request, call);
-    else {
-      const message = `The tables of ${this.#node} cannot change while they are being taken over. To finish that, send POST /api/v1/raft/take-over again.`;
-      this.#out.answer(request, failure("unavailable", message));
-    }
+    else if (taking === null) this.#calls.call(request, call, wereTaken);
+    else this.#out.answer(request, failure("unavailable", frozenByTakeOver(this.#node)));
   }
 
   query(request: RequestId, asked: TableQuery): void {
@@ -170,6 +176,8 @@ export class StrongRequests {
         });
       case "take-over":
         return this.#takeOver(request);
+      case "replace-local-rows":
+        return this.#out.answer(request, this.#replaceLocalRows(asked));
       default:
         return this.#submit(request, asked, token);
     }
@@ -229,9 +237,17 @@ export class StrongRequests {
     });
   }
 
+  #replaceLocalRows({ range, wereTaken }: ReplaceLocalRows): CallOutcome {
+    const { refusal } = this.#parts.memory;
+    if (this.#ownTables.taking !== null) return failure("unavailable", frozenByTakeOver(this.#node));
+    if (refusal !== null && addsData(this.modules, range)) return failure(refusal.code, refusal.message);
+    this.#keep({ wereTaken, taking: null });
+    return { ok: true, result: null, changed: this.#calls.replace(range) };
+  }
+
   #keep(ownTables: OwnTables): void {
     this.#ownTables = ownTables;
-    this.#fx.save([raftRow("state", "own-tables", ownTables)]);
+    this.#fx.save([ownTablesRow(ownTables)]);
   }
 }
 

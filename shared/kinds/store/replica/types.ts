@@ -40,7 +40,7 @@ import type { Call, CallOutcome } from "../tables/runtime.ts";
 import type { Mutation, Provenance } from "../../../node/tables/types.ts";
 import type { PartMessage } from "../cluster-snapshots/cutter.ts";
 import type { AdminCommand, RaiseVersions, Read, Transaction } from "../strong/operations.ts";
-import type { ReplaceRows } from "../strong/replace-rows.ts";
+import type { ReplaceLocalRows, ReplaceRows } from "../strong/replace-rows.ts";
 import type { StrongMessage } from "../strong/types.ts";
 import type { NodeContext, NodeInput, NodeOutput } from "../../../node/types.ts";
 
@@ -57,6 +57,7 @@ export type StrongAsk =
   | Read
   | AdminCommand
   | ReplaceRows
+  | ReplaceLocalRows
   | RaiseVersions
   /** All nodes cut for a cluster snapshot. The result is its epoch. */
   | { readonly kind: "cluster-snapshot" }
@@ -70,7 +71,7 @@ export type StrongAsk =
 export interface TableCall extends Call {
   /** Whether the replicated tables are meant, or the node's own. When absent, `Replica.areTablesReplicated`. */
   readonly isReplicated?: boolean | undefined;
-  /** The client's name for a call on replicated tables. A retry with the same name is not carried out twice. */
+  /** The client's idempotency key. A retry with the same key is not carried out twice. */
   readonly token?: string | undefined;
 }
 
@@ -224,6 +225,8 @@ export interface Restored {
   readonly quarantined?: Iterable<readonly [Key, KeyState]>;
   /** Rows that reducers or Raft changed. Absent when there are none. */
   readonly tables?: Iterable<Mutation>;
+  /** The rows of ./call-records. Absent when there are none. */
+  readonly calls?: Iterable<Mutation>;
   /**
    * True when the keys were damaged and dropped, but the data about the node itself was not. The node then keeps its
    * place in the ring. But it coordinates no writes and answers no reads until the others have refilled it. When

@@ -11,6 +11,7 @@
 import { tokenTaken } from "../replication/writing.ts";
 import { canonicalText } from "../../../text/canonical.ts";
 import { sha256Hex } from "../../../text/sha256.ts";
+import type { Call } from "../tables/runtime.ts";
 import { type Command, failure, keysOf, type Outcome, type Write } from "./operations.ts";
 
 /** The writes that clients can name. */
@@ -22,11 +23,14 @@ export const nameTaken: Outcome = failure("bad_value", tokenTaken);
 export const requestName = (kind: Write["kind"], token: string, key: string): string =>
   `${kind} ${token} ${key}`;
 
+const shortHash = (sent: object): string => sha256Hex(canonicalText(sent)).slice(0, 16);
+
+export const digestOfCall = ({ module, reducer, args = {} }: Call): string =>
+  shortHash([module, reducer, args]);
+
 /** Covers what the client has sent. The node and the seed of a call differ between its tries. */
-export function digestOf(write: Write): string {
-  const sent = write.kind === "call" ? [write.module, write.reducer, write.args] : write;
-  return sha256Hex(canonicalText(sent)).slice(0, 16);
-}
+export const digestOf = (write: Write): string =>
+  write.kind === "call" ? digestOfCall(write) : shortHash(write);
 
 /** What the log gets instead of a command whose name is taken. No key has a negative version. */
 export function refused({ request, write, at, age }: Command): Command {

@@ -30,6 +30,7 @@ import {
   type Write,
 } from "./operations.ts";
 import { replaceRows } from "./replace-rows.ts";
+import { takeOverPrefix } from "./rows.ts";
 
 /** A part of a snapshot. */
 export interface Chunk {
@@ -131,7 +132,7 @@ export class Machine {
 
     const [key = ""] = keysOf(write);
     const table = isForGood ? "facts" : "requests";
-    const name = isForGood ? `take-over ${write.id}` : requestName(write.kind, token!, key);
+    const name = isForGood ? takeOverPrefix + write.id : requestName(write.kind, token!, key);
     const digest = isForGood ? undefined : digestOf(write);
     const earlier = this.tables.row("strong", table, name) as unknown as IdempotencyRow | undefined;
     if (earlier !== undefined && (isForGood || earlier.age + idempotencyWindow >= this.age)) {

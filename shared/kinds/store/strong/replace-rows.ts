@@ -1,4 +1,4 @@
-/** The write with which a restore replaces the replicated tables, one range of rows at a time. */
+/** The writes with which a restore replaces tables, one range of rows at a time. */
 import type { Tables } from "../../../node/tables/tables.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
 import { canonicalText } from "../../../text/canonical.ts";
@@ -7,6 +7,13 @@ import { inBatches, type StoredRow, type Write } from "./operations.ts";
 import { deletionOf } from "./rows.ts";
 
 export type ReplaceRows = Extract<Write, { kind: "replace-rows" }>;
+
+/** The same for the node-local tables of the node that gets it. It also restores which tables are the node's default. */
+export interface ReplaceLocalRows {
+  readonly kind: "replace-local-rows";
+  readonly range: ReplaceRows;
+  readonly wereTaken: boolean;
+}
 
 /** Puts the rows of all tables into one order. */
 export const rowName = ({ module, table, key }: Omit<Mutation, "row">): string => `${module}/${table}/${key}`;

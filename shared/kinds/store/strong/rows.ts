@@ -16,6 +16,14 @@ export const raftRow = (table: "state" | "log" | "chunks", key: string, value: u
   row: value as Row | undefined,
 });
 
+/** The row `own-tables`: whether the node's own rows were ever taken over, and the take-over that is not decided yet. */
+export type OwnTables = { readonly wereTaken: boolean; readonly taking: string | null };
+
+export const ownTablesRow = (state: OwnTables): Mutation => raftRow("state", "own-tables", state);
+
+/** The row of `strong.facts` with the result of a take-over has this name, followed by the take-over's id. */
+export const takeOverPrefix = "take-over ";
+
 export const deletionOf = ({ module, table, key }: Mutation): Mutation => ({
   module,
   table,

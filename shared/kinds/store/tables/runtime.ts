@@ -50,8 +50,9 @@ export type CallOutcome =
       readonly result: Row;
       /** Number of changed rows. */
       readonly changed: number;
-      /** On replicated tables: the index of the call in the Raft log, and whether an earlier try had carried it out. */
+      /** On replicated tables: the index of the call in the Raft log. */
       readonly index?: number;
+      /** An earlier attempt with the same idempotency key has carried it out. */
       readonly repeated?: true;
     }
   | { readonly ok: false; readonly error: CallError };

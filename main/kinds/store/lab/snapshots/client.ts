@@ -14,9 +14,15 @@ import { errorSchema } from "../../../../lab/http.ts";
 type Request = [
   method: string,
   path: string,
-  query?: Record<string, string>,
+  query?: Record<string, string> | [string, string][],
   body?: string | Buffer<ArrayBuffer>,
 ];
+
+/** What a restore does with node-local tables: moves like "node-4=node-1", and nodes whose tables it leaves out. */
+export interface TableFlags {
+  readonly moveTables?: readonly string[];
+  readonly skipTables?: readonly string[];
+}
 
 /** Enough to write or read a large part. */
 const answerMs = 300_000;
@@ -48,8 +54,13 @@ export class SnapshotClient {
     return this.#json("DELETE", "", { id });
   }
 
-  beginRestore(id: string): Promise<RestoreProgress> {
-    return this.#json("POST", "/restore", { id, wait: "false" });
+  beginRestore(id: string, { moveTables = [], skipTables = [] }: TableFlags = {}): Promise<RestoreProgress> {
+    return this.#json("POST", "/restore", [
+      ["id", id],
+      ["wait", "false"],
+      ...moveTables.map((move): [string, string] => ["move_tables", move]),
+      ...skipTables.map((node): [string, string] => ["skip_tables", node]),
+    ]);
   }
 
   /** The progress after `last`. A restore whose node is gone has failed. */

@@ -11,13 +11,14 @@ import type { ConflictStrategy } from "../../../../../shared/kinds/store/replica
 import { canonicalText } from "../../../../../shared/text/canonical.ts";
 import { SnapshotError } from "../../../../storage/snapshots/snapshot-store.ts";
 
-const format = 1;
+/** The parts of format 1 have no node-local tables. */
+const format = 2;
 
 const node = z.custom<NodeId>((given) => typeof given === "string" && isNodeId(given));
 const count = z.int().min(0);
 const partSchema = z.object({ node, rows: count, bytes: count, sha256: z.string() });
 const manifestSchema = z.object({
-  format: z.literal(format),
+  format: z.literal([1, format]),
   id: z.string().regex(snapshotIdPattern),
   cluster: z.string(),
   at: count,

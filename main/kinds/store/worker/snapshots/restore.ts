@@ -5,6 +5,7 @@
  * Nothing is written before all differences are known to be writable. It keeps no state on the disk: a repeated restore
  * finds the differences that remain.
  */
+import { randomUUID } from "node:crypto";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { merge } from "../../../../../shared/clock/vector-clock.ts";
 import type { RestoreProgress } from "../../../../../shared/contract/snapshots.ts";
@@ -24,6 +25,16 @@ import {
   versionRaises,
 } from "../../../../../shared/kinds/store/cluster-snapshots/changes.ts";
 import { Content } from "../../../../../shared/kinds/store/cluster-snapshots/content.ts";
+import {
+  type LocalChange,
+  localChanges,
+  placedTables,
+  problemOfTargets,
+  type TableChoices,
+  type TablesByNode,
+} from "../../../../../shared/kinds/store/cluster-snapshots/local-changes.ts";
+import { frozenByTakeOver } from "../../../../../shared/kinds/store/replica/strong-requests.ts";
+import type { NodeId } from "../../../../../shared/ids.ts";
 import { listed } from "../../../../../shared/text/listed.ts";
 import { plural } from "../../../../../shared/text/phrases.ts";
 import type { Manifest } from "../../storage/cluster-snapshots/manifest.ts";
@@ -54,21 +65,34 @@ async function retried(passing: readonly string[], write: () => Promise<void>, t
   }
 }
 
+function checkTargets(placed: TablesByNode, available: readonly NodeId[]): void {
+  const problem = problemOfTargets(placed, available);
+  if (problem !== null) throw new HttpError("refused", problem);
+}
+
+/** The sentence about these nodes, if there are any. */
+const about = (nodes: readonly string[], sentence: (names: string) => string): string[] =>
+  nodes.length === 0 ? [] : [sentence(listed(nodes))];
+
 export class Restore {
   /** Resolves with the error, or with null when all is restored. */
   readonly ended: Promise<HttpError | null>;
   readonly #node: SnapshotNode;
   readonly #id: string;
+  readonly #choices: TableChoices;
   readonly #stop = new AbortController();
   #phase: RestoreProgress["phase"] = "verifying";
   #written = 0;
   #total = 0;
   #before: Manifest | null = null;
   #failure = "";
+  /** The nodes that keep their node-local rows, because the snapshot has no tables for them. */
+  #unchanged: NodeId[] = [];
 
-  constructor(node: SnapshotNode, catalogue: Catalogue, id: string) {
+  constructor(node: SnapshotNode, catalogue: Catalogue, id: string, choices: TableChoices) {
     this.#node = node;
     this.#id = id;
+    this.#choices = choices;
     this.ended = this.#run(catalogue).then(
       () => null,
       (error: unknown) => this.#fail(httpErrorOf(error)),
@@ -92,24 +116,29 @@ export class Restore {
   }
 
   async #run(catalogue: Catalogue): Promise<void> {
-    const { messenger } = this.#node;
+    const { messenger, subject, schema } = this.#node;
     const wanted = await this.#read(catalogue, catalogue.manifest(this.#id));
     await this.#checkValues(wanted);
+    const placed = placedTables(wanted.localTables(), this.#choices, schema.modules);
+    if (typeof placed === "string") throw new HttpError("refused", placed);
+    checkTargets(placed, subject.replica.ring.with(subject.node).nodes);
     this.#phase = "comparing";
     this.#before = await takeSnapshot(this.#node, `before restoring ${this.#id}`, { restore: this.#id });
     const present = await this.#read(await Catalogue.read(messenger), this.#before);
+    const local = this.#compareLocal(placed, present);
     const keys: KeyChange[] = [];
     await this.#inSlices(keysOfBoth(wanted.keys, present.keys), (key) => {
       const change = keyChange(key, wanted, present, this.#node.subject.options.w);
       if (change !== null) keys.push(change);
     });
     const entries = [...versionRaises(wanted, present), ...strongChanges(wanted, present)];
-    this.#total = entries.reduce((sum, { count }) => sum + count, keys.length);
+    this.#total = [...entries, ...local].reduce((sum, { count }) => sum + count, keys.length);
     this.#phase = "writing";
     for (const { write, count } of entries) {
       await retried(passingStrongErrors, () => this.#writeStrong(write));
       this.#written += count;
     }
+    for (const change of local) await this.#writeLocal(change);
     await Promise.all(Array.from({ length: writesAtOnce }, () => this.#writeKeys(keys)));
     if (this.#written < this.#total) throw this.#stop.signal.reason;
     this.#phase = "done";
@@ -138,6 +167,28 @@ export class Restore {
       const message = `The key "${key}" cannot be restored under the conflict strategy ${strategy}. ${problem} Restore into a cluster that keeps siblings for this key.`;
       throw new HttpError("refused", message);
     });
+  }
+
+  #compareLocal(placed: TablesByNode, present: Content): LocalChange[] {
+    const tables = present.localTables();
+    checkTargets(placed, [...tables.keys()]);
+    for (const [node, { taking }] of present.ownTables)
+      if (taking !== null) throw new HttpError("refused", frozenByTakeOver(node));
+    this.#unchanged = [...tables]
+      .filter(([node, { rows }]) => rows.size > 0 && !placed.has(node) && !this.#choices.skipped.has(node))
+      .map(([node]) => node);
+    return localChanges(placed, tables);
+  }
+
+  async #writeLocal({ node, write, count }: LocalChange): Promise<void> {
+    this.#stop.signal.throwIfAborted();
+    const reply = await this.#node.messenger.ask(node, { kind: "write-local", id: randomUUID(), write });
+    if ("problem" in reply)
+      throw new HttpError(
+        "unavailable",
+        `The node-local tables of ${node} could not be restored. ${reply.problem}`,
+      );
+    this.#written += count;
   }
 
   async #writeStrong(write: StrongChange["write"]): Promise<void> {
@@ -221,9 +272,16 @@ export class Restore {
         return this.#failure;
       case "done": {
         const { id, absent } = this.#before!;
-        const warning =
-          absent.length === 0 ? "" : ` Writes that are only on ${listed(absent)} were not replaced.`;
-        return `Snapshot ${this.#id} is restored, with ${this.#changes()}. Snapshot ${id} has the data from before.${warning}`;
+        return [
+          `Snapshot ${this.#id} is restored, with ${this.#changes()}. Snapshot ${id} has the data from before.`,
+          ...about(absent, (names) => `Writes that are only on ${names} were not replaced.`),
+          ...about([...this.#choices.skipped], (names) => `The node-local tables of ${names} were skipped.`),
+          ...about(
+            this.#unchanged,
+            (names) =>
+              `The node-local tables of ${names} were not restored, because the snapshot does not have them.`,
+          ),
+        ].join(" ");
       }
     }
   }

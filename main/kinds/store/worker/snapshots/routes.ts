@@ -1,6 +1,8 @@
 /** The routes under `/api/v1/cluster-snapshots`. Those for one snapshot take its id or its epoch as `?id=`. */
 import { z } from "zod";
 import { snapshotIdPattern } from "../../../../../shared/contract/snapshots.ts";
+import { isNodeId, type NodeId } from "../../../../../shared/ids.ts";
+import type { TableChoices } from "../../../../../shared/kinds/store/cluster-snapshots/local-changes.ts";
 import { listed } from "../../../../../shared/text/listed.ts";
 import {
   checkedManifest,
@@ -45,6 +47,30 @@ function partIn(query: URLSearchParams, { parts }: Manifest): Part {
   if (part !== undefined) return part;
   const nodes = parts.map(({ node }) => node);
   throw new HttpError("bad_input", `Name the part with ?node=, which takes ${listed(nodes, "or")}.`);
+}
+
+function nodeOf(text: string): NodeId {
+  if (isNodeId(text)) return text;
+  throw new HttpError(
+    "bad_input",
+    "Name the nodes whose tables move like node-4=node-1, and a node whose tables are skipped like node-4.",
+  );
+}
+
+function choicesIn(query: URLSearchParams): TableChoices {
+  const moves = query.getAll("move_tables").map((move) => {
+    const [from = "", ...to] = move.split("=");
+    return [nodeOf(from), nodeOf(to.join("="))] as const;
+  });
+  const skipped = query.getAll("skip_tables").map(nodeOf);
+  const named = [...moves.map(([from]) => from), ...skipped];
+  const twice = named.find((node, index) => named.indexOf(node) !== index);
+  if (twice !== undefined)
+    throw new HttpError(
+      "bad_input",
+      `The tables of ${twice} are named twice: move them to one node, or skip them.`,
+    );
+  return { moved: new Map(moves), skipped: new Set(skipped) };
 }
 
 const list = route(async (snapshots) => {
@@ -105,7 +131,7 @@ const putPart = route(async ({ keeper }, query, request) => {
 
 const restore = route(async (snapshots, query) => {
   const wait = oneOf("wait", query.get("wait") ?? "true", ["true", "false"]);
-  const begun = await snapshots.beginRestore(nameIn(query));
+  const begun = await snapshots.beginRestore(nameIn(query), choicesIn(query));
   const error = wait === "true" ? await begun.ended : null;
   if (error !== null) throw error;
   return begun.progress;

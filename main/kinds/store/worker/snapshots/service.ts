@@ -1,4 +1,5 @@
 /** Cluster snapshots on one node. Any node coordinates the requests that it gets, and all others answer its questions. */
+import type { TableChoices } from "../../../../../shared/kinds/store/cluster-snapshots/local-changes.ts";
 import type { Schema } from "../../../../../shared/node/tables/schema.ts";
 import type { StoreHost } from "../ask-strong.ts";
 import { HttpError } from "../../../../worker/http/http.ts";
@@ -34,7 +35,7 @@ export class ClusterSnapshots implements SnapshotNode {
    * Two restores at once would both correct a counter. A node marks itself before it asks the others, so of two nodes
    * that reach each other, at least one gives up.
    */
-  async beginRestore(name: string): Promise<Restore> {
+  async beginRestore(name: string, choices: TableChoices): Promise<Restore> {
     const { keeper, messenger, subject } = this;
     if (keeper.isRestoring) throw busy(subject.node);
     keeper.isRestoring = true;
@@ -44,7 +45,7 @@ export class ClusterSnapshots implements SnapshotNode {
         messenger.askAll({ kind: "restoring" }),
       ]);
       for (const [node, isRestoring] of answers) if (isRestoring && node !== subject.node) throw busy(node);
-      this.restore = new Restore(this, catalogue, catalogue.idOf(name));
+      this.restore = new Restore(this, catalogue, catalogue.idOf(name), choices);
     } catch (error) {
       keeper.isRestoring = false;
       throw error;

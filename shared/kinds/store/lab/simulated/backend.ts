@@ -13,6 +13,7 @@ import { valuesShown } from "../../replication/shown.ts";
 import { isStrongKey } from "../../replication/strong-settings.ts";
 import type { OperationResult, Session } from "../../replication/types.ts";
 import { nodeOfMember } from "../../strong/charter.ts";
+import { whyNotRemovable } from "../../tables/local-rows.ts";
 import type { SimulatedParts } from "../../../../simulation/lab/faults.ts";
 import type { SimulatedKind, WorldSettings } from "../../../../simulation/lab/kind.ts";
 import { problemOfSettings, replicationDefaults } from "../../replication/settings.ts";
@@ -138,6 +139,10 @@ class SimulatedStoreBackend extends SimulatedBackend implements StoreOperator {
       const { voters, isPinned } = log.configuration;
       return { role, term, voters: voters.map(nodeOfMember), isPinned };
     });
+  }
+
+  async whyNotRemovable(node: string): Promise<string | null> {
+    return whyNotRemovable(node, this.#replicaOf(node)?.localModules ?? []);
   }
 
   async steer(node: string, order: RaftOrder): Promise<void> {

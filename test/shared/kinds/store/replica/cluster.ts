@@ -339,6 +339,7 @@ function stored(disk: Restored, { mutations, operations }: Output, clock: Vector
   const keys = new Map(disk.keys);
   const hints = new Map(disk.hints.map((hint) => [`${hint.target} ${hint.key}`, hint]));
   const rows = new Map(Array.from(disk.tables ?? [], (row) => [rowName(row), row]));
+  const calls = new Map(Array.from(disk.calls ?? [], (row) => [row.key, row]));
   const forgotten = new Map(disk.forgotten);
   const own: Record<string, unknown> = {};
   let aside = disk.quarantined === undefined ? null : new Map(disk.quarantined);
@@ -350,6 +351,7 @@ function stored(disk: Restored, { mutations, operations }: Output, clock: Vector
       write<unknown>({ keys, hints, forgotten }[table]!, mutation);
       if (table === "keys") aside?.delete(key as Key);
     } else if (module !== "node") rows.set(rowName(mutation), mutation);
+    else if (table === "calls") calls.set(key, mutation);
     else if (key !== "aside") own[key] = row;
     else if (row !== undefined) {
       expect(row).toBe(logIndex);
@@ -371,6 +373,7 @@ function stored(disk: Restored, { mutations, operations }: Output, clock: Vector
     operations:
       operations.length > 0 ? [...disk.operations, ...(operations as OperationLogItem[])] : disk.operations,
     tables: [...rows.values()].filter(({ row }) => row !== undefined),
+    ...(calls.size > 0 && { calls: [...calls.values()].filter(({ row }) => row !== undefined) }),
     forgotten,
     ...(aside === null ? {} : { quarantined: aside }),
   };
