@@ -1,10 +1,12 @@
 /** In a whole recording, every claim of every answer holds. ./claims.long.test.ts asks all scenarios under many seeds. */
 import { expect, it } from "vitest";
+import { questionsAbout } from "../../../../shared/explain/causes/questions.ts";
 import { claiming } from "../../../../shared/explain/claims/sentence.ts";
 import { Inquiry, say } from "../../../../shared/explain/explanation.ts";
 import { recorded, TraceBuilder } from "../../trace/events.ts";
 import { sweepOver } from "../../../sweep.ts";
 import { audit, weakened } from "./audit.ts";
+import { playedSource } from "./played.ts";
 
 it.each(
   sweepOver(
@@ -24,7 +26,22 @@ it.each(
 });
 
 it("a read that finds nothing is not traced to a delete that it has not seen", () => {
-  expect(audit("storm-register", 6, 40).refuted).toEqual([]);
+  const steps = [
+    // The delete gets its version, but only A stores it.
+    { do: { rule: { do: "drop", message: "WRITE", from: "A" } } },
+    { do: { delete: { node: "A", key: "k" } } },
+    { do: { isolate: "A" } },
+    { after: "10ms", do: { get: { node: "B", key: "k" } } },
+  ];
+  const { inquiry, find } = playedSource({
+    name: "An unseen delete",
+    cluster: { kind: "register", nodes: ["A", "B", "C"] },
+    steps,
+  });
+  expect(find("kind:stored").map(({ node }) => node)).toEqual(["A"]);
+  const read = find("kind:reply").at(-1)!;
+  expect(read).toMatchObject({ op: "get", detail: { ok: true } });
+  expect(questionsAbout(inquiry, read).map(({ kind }) => kind)).not.toContain("origin");
 });
 
 it("a sentence whose claim fails is left out, and the answer says less", () => {

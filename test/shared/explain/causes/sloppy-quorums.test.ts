@@ -2,8 +2,11 @@
 import { expect, it } from "vitest";
 import { detailOf } from "../../../../shared/events/typed.ts";
 import { findingsOf, questionsAbout } from "../../../../shared/explain/causes/questions.ts";
+import { Inquiry } from "../../../../shared/explain/explanation.ts";
 import { finish } from "../../../../shared/work.ts";
 import { sweepSeeds } from "../../../sweep.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
+import { recorded } from "../../trace/events.ts";
 import { played } from "./played.ts";
 
 /** Checks the answers about a run's stale reads, and counts the stand-ins in them. */
@@ -32,7 +35,22 @@ function checkStandIns(seed: number): number {
 }
 
 it("a stand-in is not an owner, and stands in for one", () => {
-  // In seed 147, a stand-in of the read had forwarded the write: it got the answer, but no copy.
-  const seeds = [147, ...sweepSeeds(40, 3)];
-  expect(Math.max(...seeds.map(checkStandIns))).toBeGreaterThan(0);
+  expect(Math.max(...sweepSeeds(40, 3).map(checkStandIns))).toBeGreaterThan(0);
+});
+
+it("a fallback node that forwarded the write got its response, but was not sent the write", async () => {
+  const lab = new DrivenLab();
+  await lab.call("cluster.new", { nodes: 4, preset: "lab" });
+  const { replicas } = await lab.call("data.put", { node: "node-1", key: "k", value: "old", w: 3 });
+  const forwarder = ["node-1", "node-2", "node-3", "node-4"].find((node) => !replicas.includes(node))!;
+  await lab.call("data.put", { node: forwarder, key: "k", value: "new", w: 3 });
+  await lab.call("partition.make", { kind: "isolate", node: forwarder });
+  await lab.pass(10_000);
+  await lab.call("data.get", { node: forwarder, key: "k", r: 1, sloppy: true });
+  const { eventLog, causality } = recorded(lab.recorded());
+  const inquiry = new Inquiry(eventLog, causality);
+  const [stale] = finish(findingsOf(inquiry)).filter(({ kind }) => kind === "stale read");
+  const { sentences } = questionsAbout(inquiry, stale!.event)[0]!.explain();
+  expect(sentences.map(({ words }) => words)).toContain(`The write had not been sent to ${forwarder}.`);
+  expect(inquiry.refuted).toEqual([]);
 });

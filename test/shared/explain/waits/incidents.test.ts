@@ -5,7 +5,7 @@ import type { ScenarioSource } from "../../../../shared/scenario/schema.ts";
 import { sweepOver } from "../../../sweep.ts";
 import { playedSource } from "../causes/played.ts";
 import { accountOf, flawsOfParts, type Incident, incidentOf, judge } from "./incidents.ts";
-import { blamesOf } from "./late-messages.ts";
+import { type Blame, blamesOf } from "./late-messages.ts";
 
 /** A strong request may end before it meets a delay, so its causes may be incomplete. */
 const incidents = Array.from({ length: 15 }, (_, index) => incidentOf(index + 1));
@@ -76,10 +76,43 @@ it.each(
   ).toEqual([]);
 });
 
-/** With seed 2, a slow disk holds back the acknowledgement until after the reads, so none of them is stale. */
-it.each([2, 1, 5, 43])("the results of one long delay blame it alone, with seed %i", (seed) => {
-  const blames = blamesOf(seed);
-  expect(blames).not.toEqual([]);
+const briefPause = (node: string) => ({ kind: "pause", node, ms: 2 }) as const;
+const briefLink = (from: string, to: string) =>
+  ({ kind: "link", nodes: [from, to], ms: 2, isOneWay: false }) as const;
+
+it.each<[string, string, Incident["faults"], Blame["kind"][]]>([
+  // The disk holds back the acknowledgement until after the reads, so none of them is stale.
+  [
+    "the coordinator's disk",
+    "A",
+    [{ kind: "disk", node: "A", ms: 1_915 }, briefPause("B"), briefPause("C")],
+    ["election", "suspicion"],
+  ],
+  [
+    "the latency between zones",
+    "C",
+    [{ kind: "zone", ms: 1_000 }, briefLink("A", "C"), briefLink("B", "C")],
+    ["suspicion", "stale read"],
+  ],
+  [
+    "a follower's pause",
+    "B",
+    [{ kind: "pause", node: "C", ms: 1_903 }, briefPause("A"), briefLink("B", "C")],
+    ["suspicion"],
+  ],
+  [
+    "the leader's pause",
+    "B",
+    [
+      { kind: "pause", node: "A", ms: 1_311 },
+      { kind: "disk", node: "A", ms: 3 },
+      { kind: "zone", ms: 2 },
+    ],
+    ["election", "suspicion"],
+  ],
+])("the results of one long delay blame it alone: %s", (_, node, faults, kinds) => {
+  const blames = blamesOf({ ...write(faults), request: { op: "put", node, quorum: 1, isStrong: false } });
+  expect(blames.map(({ kind }) => kind)).toEqual(kinds);
   expect(blames.map(({ blamed }) => blamed)).toEqual(blames.map(({ expected }) => expected));
 });
 
@@ -162,6 +195,18 @@ it.each(
 });
 
 it("a coordinator's error on its way back is attributed to its link", () => {
-  const kinds = accountOf(incidentOf(1_552)).time.attempts[0]!.parts.map(({ kind }) => kind);
+  const { time } = accountOf({
+    seed: 1,
+    nodes: ["A", "B", "C", "D", "E"],
+    request: { op: "put", node: "D", quorum: 3, isStrong: false },
+    clientTimeoutMs: undefined,
+    faults: [
+      { kind: "disk", node: "D", ms: 182 },
+      { kind: "link", nodes: ["C", "A"], ms: 438, isOneWay: false },
+      { kind: "zone", ms: 176 },
+      { kind: "link", nodes: ["B", "A"], ms: 677, isOneWay: true },
+    ],
+  });
+  const kinds = time.attempts[0]!.parts.map(({ kind }) => kind);
   expect(kinds.slice(-2)).toEqual(["zone", "link"]);
 });

@@ -14,13 +14,18 @@ export interface Blame {
   readonly expected: readonly string[];
 }
 
-/** One for the first result of each kind. A write with W 1 is followed by a read with R 1 at each node. */
-export function blamesOf(seed: number): Blame[] {
+/** The long delay is the first fault. */
+export function longDelayOf(seed: number): Incident {
   const [draw, nodes] = [drawFrom(seed), ["A", "B", "C"]];
   const long = drawFault(draw, nodes, [1_300, 1_600, 1_900]);
   const request = { op: "put", node: draw.one(nodes), quorum: 1, isStrong: false } as const;
-  const incident: Incident = { seed, nodes, request, clientTimeoutMs: undefined, faults: [long] };
-  const { planned, ...source } = sourceOf(withHarmlessFaults(incident));
+  return withHarmlessFaults({ seed, nodes, request, clientTimeoutMs: undefined, faults: [long] });
+}
+
+/** One for the first result of each kind. A write with W 1 is followed by a read with R 1 at each node. */
+export function blamesOf(incident: Incident): Blame[] {
+  const { seed, nodes, faults } = incident;
+  const { planned, ...source } = sourceOf(incident);
   const [, write] = planned!.operations!;
   const operations = [
     { at: "0ms", client: "first", do: { put: { node: "A", key: "s", value: "v", consistency: "strong" } } },
@@ -40,6 +45,6 @@ export function blamesOf(seed: number): Blame[] {
     if (explanation === undefined) return [];
     const cited = eventLog.withIds(explanation.sentences.flatMap(({ events }) => events));
     const blamed = [...new Set(cited.filter(({ op }) => op === "lab").flatMap(faultNamedBy))];
-    return { kind, answer: explanation.answer, blamed, expected: [nameOf(long)] };
+    return { kind, answer: explanation.answer, blamed, expected: [nameOf(faults[0]!)] };
   });
 }

@@ -1,6 +1,6 @@
 /** Judges the incidents of some seeds, and prints their flaws and counts: `main.ts 1-500`. */
 import { incidentOf, judge } from "./incidents.ts";
-import { blamesOf } from "./late-messages.ts";
+import { blamesOf, longDelayOf } from "./late-messages.ts";
 
 const [from = 1, to = from] = (process.argv[2] ?? "1-200").split("-").map(Number);
 const counts = new Map<string, number>();
@@ -22,7 +22,7 @@ console.log(JSON.stringify(Object.fromEntries([...counts].sort(([a], [b]) => a.l
 
 const results = new Map<string, [right: number, all: number]>();
 for (let seed = from; seed <= to; seed++) {
-  for (const { kind, answer, blamed, expected } of blamesOf(seed)) {
+  for (const { kind, answer, blamed, expected } of blamesOf(longDelayOf(seed))) {
     const [[right, all], isRight] = [results.get(kind) ?? [0, 0], blamed.join() === expected.join()];
     if (!isRight) console.log(`${seed}: ${expected.join()} is to blame for the ${kind}, not "${answer}"`);
     results.set(kind, [right + Number(isRight), all + 1]);

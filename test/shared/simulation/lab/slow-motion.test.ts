@@ -1,7 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { CommandParams } from "../../../../shared/contract/contract.ts";
 import { type Draw, drawFrom } from "../../../../shared/draw.ts";
-import { sweepOver } from "../../../sweep.ts";
+import { isReply } from "../../../../shared/trace/clients/requests.ts";
+import { storedSession } from "../../improvised/stored.ts";
+import { sweepOver, sweepSeeds } from "../../../sweep.ts";
 import { DrivenLab } from "./driven-lab.ts";
 
 type Cluster = CommandParams<"cluster.new">;
@@ -76,7 +78,7 @@ describe("a healthy cluster in slow motion", () => {
     expect(await failures).toEqual([]);
   });
 
-  it.each([1, 40, 45, 51])(
+  it.each(sweepSeeds(4))(
     "keeps its Raft leader and its strong requests through changes of pace: seed %i",
     async (seed) => {
       const [lab, draw] = [new DrivenLab("slow", seed), drawFrom(seed)];
@@ -95,6 +97,37 @@ describe("a healthy cluster in slow motion", () => {
       await lab.pass(18_000);
       expect(failures).toEqual([]);
       expect(lab.recorded().findLast(({ name }) => name === "raft-role")?.detail).toMatchObject({ term: 1 });
+    },
+  );
+
+  // The waits differ, because the timeouts of real speed must have run out since the last heartbeat.
+  it.each([0, 400, 800])("keeps its Raft leader when real speed returns after %i ms more", async (ms) => {
+    const lab = await started({ nodes: 3 });
+    await lab.call("data.put", { node: "node-2", key: "k", value: "1", consistency: "strong" });
+    await lab.pass(10_000 + ms);
+    const before = lab.recorded().length;
+    await lab.call("pace.set", { pace: "real" });
+    await lab.pass(2_000);
+    // Each node records its role once more, with the new timers.
+    const roles = lab
+      .recorded()
+      .slice(before)
+      .filter(({ name }) => name === "raft-role")
+      .map(({ detail }) => `${detail!["role"] as string} ${detail!["term"] as number}`);
+    expect(roles.toSorted()).toEqual(["follower 1", "follower 1", "leader 1"]);
+  });
+
+  it.each([1, 2, 3])(
+    "finishes strong writes when the pace changes while the Raft group forms: %i",
+    async (number) => {
+      const { lab, actions } = await storedSession(`change-of-pace-${number}`);
+      await lab.pass(10_000);
+      const writes = actions.filter(({ name }) => name === "data.put");
+      expect(writes.map(({ answer, error }) => error ?? answer !== undefined)).toEqual([true, true]);
+      const change = actions.find(({ name }) => name === "pace.set")!;
+      expect(lab.recorded().findIndex(isReply), "the first write is still pending").toBeGreaterThan(
+        change.after,
+      );
     },
   );
 

@@ -3,12 +3,15 @@ import { playByHand } from "../../../../../shared/kinds/algorithm/by-hand/play.t
 import { choicesIn } from "../../../../../shared/kinds/algorithm/by-hand/scenario.ts";
 import { algorithm } from "../../../../../shared/kinds/algorithm/define.ts";
 import type { Variant } from "../../../../../shared/contract/variant.ts";
+import { follow } from "../../../../../shared/kinds/algorithm/search/follow.ts";
 import { withModel } from "../../../../../shared/kinds/algorithm/search/model.ts";
 import { rulesOf } from "../../../../../shared/kinds/algorithm/search/rules.ts";
 import { storyOf as tell } from "../../../../../shared/kinds/algorithm/search/story.ts";
 import { Searcher } from "../../../../../shared/kinds/algorithm/search/searcher.ts";
+import { Verdicts } from "../../../../../shared/kinds/algorithm/search/verdicts.ts";
 import type { LoadedAlgorithm } from "../../../../../shared/kinds/algorithm/types.ts";
 import { parseScenario } from "../../../../../shared/scenario/parse.ts";
+import { scenarioSchema } from "../../../../../shared/scenario/schema.ts";
 import { scenarioToYaml } from "../../../../../shared/scenario/write.ts";
 import { simulate } from "../../../../../shared/simulation/simulate.ts";
 import { algorithmNamed, rulesFor } from "../../../../published/published.ts";
@@ -47,6 +50,33 @@ function storyOf(played: LoadedAlgorithm, variant: Variant = {}, tried = seeds) 
   return null;
 }
 
+/** The story of a run of chord.js in which one node joins, and its only successor crashes. */
+function chordStory(joiner: string, joinAt: string, fault: { at: string; do: object }) {
+  const rules = rulesFor(algorithmNamed("chord.js"));
+  const { planned } = scenarioSchema.parse({
+    name: "chord",
+    cluster: { kind: "chord.js", nodes: rules.nodes },
+    planned: {
+      faults: [fault],
+      operations: [{ at: joinAt, client: "client", do: { act: { node: joiner, action: "join" } } }],
+      until: "1s",
+      restarts: false,
+    },
+  });
+  const { load: _load, storm: _storm, ...calm } = rules.scenario;
+  const scenario = { ...calm, planned };
+  const run = simulate({
+    scenario,
+    algorithm: rules.algorithm,
+    seed: 2,
+    version: "",
+    buggify: false,
+    hasher: null,
+  });
+  expect(run.verdict.results[0]!.verdict).toBe("violated");
+  return { events: run.record.events, story: new Searcher(rules).story(1, run, 2_000) };
+}
+
 describe("a story opens in Step by hand, breaks its property and keeps the assumptions", () => {
   it.each(
     sweepOver<[string, Variant, number, string]>([
@@ -62,20 +92,33 @@ describe("a story opens in Step by hand, breaks its property and keeps the assum
     expect(broken).toContainEqual(property);
   });
 
-  it.each([52, 98, 101])(
-    "of a storm whose nodes' timers are a few milliseconds apart: chord.js, seed %i",
-    (seed) => {
-      const rules = rulesFor(algorithmNamed("chord.js"));
-      const { scenario, algorithm: played } = rules;
-      const storm = simulate({ scenario, algorithm: played, seed, version: "", buggify: true, hasher: null });
-      expect(new Searcher(rules).story(seed, storm, 2_000)!.steps[1]).toBeLessThan(8);
-    },
-  );
+  it("of a run whose nodes' timers are a few milliseconds apart", () => {
+    const { events, story } = chordStory("B", "690ms", { at: "735ms", do: { kill: "C" } });
+    // In the model, all nodes start at once, so their timers fire in the order of their names.
+    const order = events
+      .filter(({ name }) => name === "timer")
+      .slice(0, 3)
+      .map(({ node }) => node);
+    expect(order).not.toEqual(order.toSorted());
+    expect(story?.steps[1]).toBeLessThan(8);
+  });
 
-  it("of a storm with maxDelay, of which a plain kill is enough", () => {
-    const { words, steps } = storyOf(algorithmNamed("chord.js"), {}, [32])!;
-    expect(steps[1]).toBe(4);
-    expect(words.at(-1)).toBe("kill E");
+  it("of a crash between two sends, of which a plain kill is enough", () => {
+    const { story } = chordStory("D", "14ms", { at: "10ms", do: { crash: { node: "E", sends: 1 } } });
+    const actions = story!.scenario.steps.flatMap((step) => step.do);
+    expect(actions).toHaveLength(4);
+    expect(actions.at(-1)).toEqual({ name: "kill", value: "E" });
+  });
+});
+
+it("timers that a run fired in another order than the model are each followed once", () => {
+  const rules = rulesFor(algorithmNamed("chord.js"));
+  withModel(rules, 1, (model) => {
+    const join = model.reactions.input("action", 1, "join");
+    const [tickOfA, tickOfB] = [0, 1].map((node) => model.reactions.input("timer", node, "tick"));
+    // A's timer is due before B's, so it stands in the way, and is taken early.
+    const { steps } = follow(model, new Verdicts(rules), [join, tickOfB!, tickOfA!]);
+    expect(steps.filter((step) => step === tickOfA || step === tickOfB)).toEqual([tickOfA, tickOfB]);
   });
 });
 

@@ -1,12 +1,12 @@
 /** Joins, leaves, kills and restarts in random orders that keep a quorum, under writes and reads; reproducible by seed. */
 import { describe, expect, it } from "vitest";
+import { asKey } from "../../../../../../shared/ids.ts";
 import { createRandom } from "../../../../../../shared/random.ts";
 import { Cluster } from "../../replica/cluster.ts";
 import { sweepSeeds } from "../../../../../sweep.ts";
 import { Traffic } from "./traffic.ts";
 
-/** In 152 a forwarder was answered before any rumour of it; in 201 a mover restarted before anybody saw it gone. */
-const seeds = [152, 201, ...sweepSeeds(8, 0)];
+const seeds = sweepSeeds(8, 2);
 const turns = 25;
 
 /** One node at most is down or refilled at a time, and three remain that serve. */
@@ -83,4 +83,49 @@ describe("in any order of join, leave, kill and restart that keeps a quorum", ()
       expect(orders.traffic.done.put + orders.traffic.done.get).toBeGreaterThan(0);
     },
   );
+});
+
+it("a coordinator responds to a forwarder of which it has heard no rumour", () => {
+  const cluster = new Cluster();
+  const [coordinator, forwarder] = ["node-2", "node-4"];
+  cluster.startAll(3);
+  const keys = Array.from({ length: 20 }, (_, i) => asKey(`k${i}`));
+  const key = keys.find((each) => cluster.replica(coordinator).owners(each)[0] === coordinator)!;
+  const cutOff = () => ["node-1", "node-3", forwarder].forEach((node) => cluster.cut(node, coordinator));
+  cutOff();
+  cluster.start(forwarder, ["node-1"]);
+  cluster.runUntil(() => cluster.replica(forwarder).ring.nodes.length === 3, 1_000);
+  // Only the request reaches the coordinator, which responds in a later step, at its timeout.
+  cluster.heal();
+  cluster.lose("TOPOLOGY", coordinator);
+  cluster.request(forwarder, { op: "put", key, value: "v" });
+  cluster.run(1);
+  cutOff();
+  const response = () =>
+    cluster.happenings.find(({ event }) => event.type === "receive" && event.name === "FORWARD_REPLY");
+  cluster.runUntil(() => response() !== undefined, 2_000);
+  expect(response()).toMatchObject({ node: forwarder, event: { peer: coordinator } });
+  const replica = cluster.replica(coordinator);
+  expect([...replica.members(), ...replica.topology.nodes].map(({ node }) => node)).not.toContain(forwarder);
+});
+
+it("a joining node that restarts unnoticed gets the acknowledged handover reports again", () => {
+  const cluster = new Cluster({ n: 3, r: 2, w: 2 }, "lan");
+  const joiner = "node-4";
+  cluster.startAll(3);
+  const acknowledged = () =>
+    cluster.happenings
+      .filter(({ event }) => event.type === "receive" && event.name === "HANDOVER_DONE_ACK")
+      .map(({ node }) => node);
+  // The join cannot end without the report of node-3.
+  cluster.cut("node-3", joiner);
+  cluster.start(joiner, ["node-1"]);
+  cluster.runUntil(() => new Set(acknowledged()).size === 2, 5_000);
+  cluster.run(100);
+  expect(cluster.replica(joiner).ring.nodes).not.toContain(joiner);
+  cluster.kill(joiner);
+  cluster.start(joiner, ["node-1"]);
+  cluster.heal();
+  cluster.settle(4);
+  expect(cluster.replica("node-1").ring.nodes).toContain(joiner);
 });
