@@ -56,7 +56,7 @@ export function requestsOf(events: readonly RecordedEvent[], retried: readonly R
     if (name === "request" && event.request !== undefined) {
       byId.set(event.request, { op, node, key, at, detail, copies: [], ...unanswered });
     } else if (name === "stored") {
-      if (request?.op !== "get") request?.copies.push(event);
+      if (request?.op !== "get" && detail.reason !== "read repair") request?.copies.push(event);
     } else if (name === "reply" && request?.node === node) {
       const dotsAt = (nodes: readonly string[]) =>
         nodes.map((each) => replicas.dotsAt(key, each as NodeId, event));

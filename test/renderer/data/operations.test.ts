@@ -1,4 +1,4 @@
-import { afterEach, expect, it } from "vitest";
+import { afterEach, expect, it, onTestFinished } from "vitest";
 import { labStore } from "../../../renderer/base/store.ts";
 import { ask, memoryOf, quorumFor, runningOf, useData } from "../../../renderer/data/operations.ts";
 import type { Operation } from "../../../renderer/data/answers.ts";
@@ -7,6 +7,8 @@ import { contextFor, noMemory, remembering } from "../../../renderer/data/memory
 import { addClient, chooseClient } from "../../../renderer/data/clients.ts";
 import { describeReplacing } from "../../../renderer/data/replacing.ts";
 import type { LabConnection } from "../../../shared/contract/contract.ts";
+import { kinds, type KindViews } from "../../../renderer/base/kind-views.ts";
+import { strategyOf } from "../../../shared/kinds/store/trace/replicas/write-basis.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { DrivenLab } from "../../shared/simulation/lab/driven-lab.ts";
 
@@ -102,6 +104,11 @@ it("a put without a context on a counter reads first, and sends the context of t
   const driven = new DrivenLab();
   await driven.call("cluster.new", { nodes: 3, load: 0, replication: { conflicts: { views: "counter" } } });
   const eventLog = EventLog.of(driven.recorded());
+  const earlier = kinds.splice(0, Infinity, {
+    feature: "ring",
+    strategyOf,
+  } as Partial<KindViews> as KindViews);
+  onTestFinished(() => void kinds.splice(0, Infinity, ...earlier));
   labStore.setState({
     lab: stateOf(3, sessionOf("live")),
     connection: { call } as unknown as LabConnection,

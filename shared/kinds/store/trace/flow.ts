@@ -232,9 +232,13 @@ function ownPart(
   const event =
     op === "get"
       ? events.find(({ name, node }) => name === "READ" && node === coordinator)
-      : events.find(({ name, node }) => name === "stored" && node === coordinator);
+      : events.find((each) => storesWrite(each) && each.node === coordinator);
   return event === undefined ? null : { event: event.id, counted: isBefore(event) };
 }
+
+/** For an event of a write: false if it only stores what the read before the write has found. */
+export const storesWrite = (event: RecordedEvent): boolean =>
+  event.name === "stored" && detailOf(event, "stored").reason !== "read repair";
 
 function replyOf(reply: RecordedEvent, events: readonly RecordedEvent[]): NonNullable<RequestFlow["reply"]> {
   const { ok = false, error = null } = detailOf(reply, "reply");

@@ -23,7 +23,7 @@ import { beginsStrong, requestOf } from "../../../../trace/clients/requests.ts";
 import { firstOfLab, isJoined } from "../../../../trace/cluster.ts";
 import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
 import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
-import { flowOf, type Leg, type RequestFlow } from "../flow.ts";
+import { flowOf, type Leg, type RequestFlow, storesWrite } from "../flow.ts";
 import { type StrongFlow, strongFlowOf } from "../raft/flow.ts";
 import { pathAfterLoss } from "./catching-up.ts";
 import { isOfRaft, raftResponsesTo } from "./raft-messages.ts";
@@ -118,7 +118,7 @@ export function pathOfRequest(inquiry: Inquiry, began: RecordedEvent, lead: Path
   if (flow === null) return { path: [...lead, hopAt(eventLog, began, reply ?? until)] };
   const wait = "steps" in flow ? strongWait(eventLog, flow, lead) : eventualWait(eventLog, flow, lead);
   const isStored =
-    began.op !== "get" && wait.events!.some(({ name }) => name === "stored" || name === "raft-commit");
+    began.op !== "get" && wait.events!.some((each) => storesWrite(each) || each.name === "raft-commit");
   const done = `${isStored ? "stored" : "responded"}, but too late`;
   const isGivenUp =
     reply === undefined ||

@@ -8,7 +8,7 @@ import type { RecordedEvent } from "../../../../events/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import { detailOf } from "../../../../events/typed.ts";
-import type { RequestFlow } from "../flow.ts";
+import { type RequestFlow, storesWrite } from "../flow.ts";
 import { avoidanceOf } from "./absence.ts";
 import { flushedAt } from "../../../../explain/waits/stalls.ts";
 import { overwriteComparison } from "./comparisons.ts";
@@ -18,7 +18,7 @@ export const nounOf = ({ op }: RecordedEvent): string =>
 
 /** Those events of a request at which a node stored its version. A write that reads first may also store older ones. */
 export function storesOf(events: readonly RecordedEvent[]): RecordedEvent[] {
-  const stores = events.filter(({ name }) => name === "stored");
+  const stores = events.filter(storesWrite);
   const copy = events.findLast(
     ({ name, type, op }) => name === "REPLICATE" && type === "send" && op !== "get",
   );

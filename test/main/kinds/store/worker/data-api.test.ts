@@ -103,6 +103,24 @@ describe("Idempotency-Key", () => {
     expect((await get(one, "deleted")).body["values"]).toEqual(["back"]);
   });
 
+  it.each(["?w=all", "?consistency=strong"])(
+    "another write with it is refused after an overwrite: %s",
+    async (query) => {
+      await put(one, "reused", "first", query, named("mine"));
+      await put(two, "reused", "second", query);
+      const others = [
+        await put(three, "reused", "third", query, named("mine")),
+        await three.request("DELETE", pathOf("reused", query), undefined, named("mine")),
+      ];
+      expect(others.map((answer) => errorOf(answer).code)).toEqual(["bad_value", "bad_value"]);
+      expect((await put(two, "reused", "first", query, named("mine"))).body).toMatchObject({
+        repeated: true,
+        value: "first",
+      });
+      expect((await get(one, "reused", query)).body["values"]).toEqual(["second"]);
+    },
+  );
+
   it.each([["x".repeat(101)], ["two words"], ["é"]])("%j is none", async (token) => {
     const answer = await put(one, "unnamed", "x", "", named(token));
     expect(errorOf(answer).message).toMatch(/1 to 100 visible ASCII/);

@@ -80,10 +80,15 @@ const second = {
 const atFirst = { ...first, counters: [1, 0] };
 const atSecond = { ...second, counters: [2, 1] };
 
+async function update(key: string, value: string): Promise<Answer> {
+  const { body } = await nodes[0].get(key);
+  return nodes[0].put(key, value, body["context"] as Record<string, number>);
+}
+
 async function write(data: Record<string, string[]>): Promise<void> {
   for (const [key, values] of Object.entries(data)) {
     if (values.length === 0) await nodes[0].request("DELETE", `/api/v1/data/${key}`);
-    for (const value of values) await nodes[0].put(key, value, values.length > 1 ? {} : undefined);
+    for (const value of values) await (values.length > 1 ? nodes[0].put(key, value, {}) : update(key, value));
   }
 }
 
@@ -176,7 +181,7 @@ describe("a cluster snapshot", () => {
     const keys = Array.from({ length: 150 }, (_, index) => `count:${index}`);
     await Promise.all(keys.map((key) => nodes[0].put(key, "1")));
     const taken = await take();
-    await Promise.all(keys.map((key) => nodes[0].put(key, "4")));
+    await Promise.all(keys.map((key) => update(key, "4")));
     let progress = (await ask("POST", `/restore?id=${taken.id}&wait=false`))
       .body as unknown as RestoreProgress;
     while (progress.written === 0 && progress.phase !== "failed")
