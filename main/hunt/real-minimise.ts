@@ -5,6 +5,7 @@
  * The runs that chose a reduction have failed by definition, so the rate is measured with new ones. The search leaves them
  * their share of the budget and of the time.
  */
+import { onlyExpectation } from "../../shared/scenario/workload/defaults.ts";
 import type { Mutable } from "../../shared/mutable.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { type Contender, leaderOf, nextOf, rivalsOf } from "../../shared/scenario/smaller/contest.ts";
@@ -96,7 +97,8 @@ class RealMinimiser<Result extends Played> {
   constructor(options: RealMinimiseOptions<Result>) {
     const { scenario, failure, earlier, budget } = options;
     // A shorter load may violate the others, also after the bug is mended.
-    const expect = failure.expectation === null ? scenario.expect : [scenario.expect[failure.expectation]!];
+    const expect =
+      failure.expectation === null ? scenario.expect : onlyExpectation(scenario, failure.expectation);
     this.#options = options;
     this.#reducible = new Reducible({ ...scenario, expect }, failure.seed);
     const { faults, canBeginLater, canDelay, timeoutMs, whole } = this.#reducible;

@@ -79,7 +79,7 @@ export interface CheckOptions {
   readonly total?: Value;
   /** Judges by Maelstrom's rules, which ask for less evidence and pass more. */
   readonly maelstromRules?: boolean;
-  /** Makes the verdict "unknown" if the evidence has gaps. By default they are warnings among the notes. */
+  /** Makes the verdict "unknown" for any gap in the evidence. By default, only if the check could not have failed. */
   readonly requireEvidence?: boolean;
   /** After this time the verdict is "unknown". By default 30 seconds. */
   readonly timeMs?: number;

@@ -2,13 +2,14 @@
  * The verdict on a history, with its evidence.
  *
  * The model must explain every answer. A load that Lightcone drives must also leave no gap in the evidence, because it
- * could have made the missing reads. Nobody can add reads to a stored history, so there the gaps are warnings.
+ * could have made the missing reads. Nobody can add reads to a stored history, so there most gaps are warnings
+ * (./evidence/least.ts).
  */
 import { checkAnswers } from "./check-answers.ts";
 import { comparedWithRequests } from "./answers/compare-answers.ts";
 import { withNotes } from "./describe.ts";
-import { errorsAsReads } from "./answers/errors.ts";
 import { evidenceOf } from "./evidence/evidence.ts";
+import { mayPassWithGaps } from "./evidence/least.ts";
 import { hasAnsweredRead } from "./evidence/missing.ts";
 import type { Circumstances } from "./evidence/types.ts";
 import { type ModelName, models } from "./model-table.ts";
@@ -36,7 +37,7 @@ export function checkModel(
   if (!isModelName(name)) {
     throw new RangeError(`There is no model "${name}"; choose one of ${Object.keys(models).join(", ")}.`);
   }
-  const { maelstromRules = false, missing = [] } = options;
+  const { maelstromRules = false } = options;
   const allowsGaps = options.allowsGaps === true && !maelstromRules;
   const gaps: string[] = [];
   const onGap = allowsGaps ? (gap: string) => void gaps.push(gap) : undefined;
@@ -46,7 +47,7 @@ export function checkModel(
   const found = evidenceOf(name, compared, options);
   if (maelstromRules && hasAnsweredRead(compared)) return weighed(verdict, { ...found, missing: [] });
   const evidence = { ...found, missing: [...found.missing, ...gaps] };
-  const onlyWarns = allowsGaps && missing.length === 0 && hasAnsweredRead(errorsAsReads(compared, name));
+  const onlyWarns = allowsGaps && evidence.missing.length > 0 && mayPassWithGaps(name, compared, options);
   return weighed(verdict, evidence, onlyWarns);
 }
 

@@ -45,7 +45,7 @@ export interface Dialect extends Judging {
   codeProblems?(scenario: Scenario, names: Names, info: AlgorithmInfo | undefined): Iterable<Problem>;
   /** The contradictions in its own settings, actions and expectations. */
   problems?(scenario: Scenario, names: Names, source?: ScenarioSource): Iterable<Problem>;
-  /** What a load is judged by when the scenario expects nothing, if that is not the model of its workload. */
+  /** The load's checks that the scenario's expectations do not replace, if they are not the models of its workload. */
   promises?(scenario: Scenario, info: AlgorithmInfo | undefined): Expectation[] | undefined;
 
   /** Adds the kind's own options to the operations of a planned load. */

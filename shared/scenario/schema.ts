@@ -379,7 +379,9 @@ export const scenarioSchema = z.strictObject({
   expect: z
     .array(expectationSchema)
     .default([])
-    .describe("The expectations that must hold. A load without expectations gets the check of its workload."),
+    .describe(
+      "The expectations that must hold. A load's own check is added, unless one of them names a check of the same data.",
+    ),
 });
 /** A cluster of real servers has `system` once its system file has been read, and `workload` while a user's workload runs. No file can set them. */
 export type Scenario = z.infer<typeof scenarioSchema> & {

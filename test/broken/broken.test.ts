@@ -2,6 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { parse } from "yaml";
+import { withoutDefaultChecks } from "../../shared/scenario/parse/features.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import { brokenCores } from "./cores.ts";
 import { root } from "./edit.ts";
@@ -19,7 +21,8 @@ describe("a broken core", () => {
   it("names one expectation of its scenario, or an assertion", () => {
     for (const core of brokenCores) {
       const { text, file } = scenarioOf(core);
-      if (typeof core.breaks === "string") expect(parseScenario(text, file).expect).toHaveLength(1);
+      if (typeof core.breaks !== "string") continue;
+      expect(withoutDefaultChecks(parseScenario(text, file), parse(text)).expect).toHaveLength(1);
     }
   });
 });

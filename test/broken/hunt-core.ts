@@ -27,7 +27,7 @@ export interface Finding {
 type Wanted = Pick<BrokenCore, "name" | "scenario"> & Partial<Pick<BrokenCore, "breaks">>;
 type Seeds = Pick<HuntOptions, "from" | "to"> & Partial<Pick<HuntOptions, "jobs" | "minimiseBudget">>;
 
-/** The scenario of a core. If the core must break an expectation, the scenario has no other. */
+/** The scenario of a core. If the core must break an expectation, the file has no other, so it comes before the load's check. */
 export function scenarioOf({ name, scenario, breaks }: Wanted): { file: string; text: string } {
   const folders = "{assets,test/broken,test/promises}/scenarios";
   const [path] = globSync(`${folders}/**/${scenario}.yaml`, { cwd: root });
@@ -68,7 +68,7 @@ function isMeant({ expectation, found }: FoundFailure, { name, breaks }: Wanted)
   if (/^(SyntaxError|ReferenceError|TypeError)/.test(found))
     throw new Error(`The broken core ${name} does not run: ${found}`);
   if (breaks === undefined) return true;
-  return typeof breaks === "string" ? expectation !== null : expectation === null && breaks.test(found);
+  return typeof breaks === "string" ? expectation === 0 : expectation === null && breaks.test(found);
 }
 
 async function firstViolation(core: Wanted, seeds: Seeds): Promise<Finding | null> {

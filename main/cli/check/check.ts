@@ -58,7 +58,7 @@ export function checkCommand(): Command {
     .addOption(
       new Option(
         "--require-evidence",
-        "answer unknown if the evidence has gaps, such as a key that was never read",
+        "answer unknown for any gap in the evidence, such as one key that was never read",
       ).conflicts("maelstromRules"),
     )
     .addOption(

@@ -396,7 +396,7 @@ type WrittenExpectation =
           | "txn-rw-register"
           | "unique-ids"
           | "workload";
-        is?: "invalid" | "valid" | undefined;
+        is?: "any" | "invalid" | "valid" | undefined;
         only?: "strong" | undefined;
         consistency?:
           | (

@@ -33,11 +33,16 @@ function phasesOf({ history, faults }: Observed): Tally[] {
   );
 }
 
-export function evidenceOf(model: string, history: History, circumstances: Circumstances = {}): Evidence {
-  const { faults = [], others = [], leftOut = [] } = circumstances;
+export function observe(model: string, history: History, circumstances: Circumstances): Observed {
+  const { faults = [], others = [] } = circumstances;
   const answers = errorsAsReads(history, model);
   const tested = new Set([answers, ...others].flatMap((each) => testedFaults(each, faults, circumstances)));
-  const observed = { ...circumstances, history, answers, faults, tested };
+  return { ...circumstances, history, answers, faults, tested };
+}
+
+export function evidenceOf(model: string, history: History, circumstances: Circumstances = {}): Evidence {
+  const observed = observe(model, history, circumstances);
+  const { answers, faults, tested, leftOut = [] } = observed;
   // A run reads each key at each node, which would hide a node that has answered little else.
   const load = history.filter((each) => !isOfFinalClient(each));
   const [finalReads] = tallies(history.filter(isOfFinalClient), () => "final reads");

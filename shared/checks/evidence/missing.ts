@@ -14,7 +14,7 @@ import { canonical, isList, type Value } from "../value.ts";
 import { healedAt } from "./faults.ts";
 import type { Circumstances } from "./types.ts";
 import { isRetry, unluckyMax } from "./final-reads.ts";
-import { isOwnRefusal, mayFailInReplay } from "./replay.ts";
+import { explainsFailures, isOwnRefusal, mayFailInReplay } from "./replay.ts";
 
 /** A history as the rule sees it. */
 export interface Observed extends Circumstances {
@@ -37,7 +37,13 @@ export function missingIn(observed: Observed): string[] {
   const unread = seesNodes
     ? []
     : (unansweredFinalReads(observed) ?? silentNodes(observed) ?? unreadKeys(observed));
-  const all = [...missing, ...kindsWithoutSuccess(observed), ...unread, ...untestedFaults(observed)];
+  const kinds = kindsWithoutSuccess(observed);
+  const all = [
+    ...missing,
+    ...(kinds.length > 0 ? kinds : unwrittenReplay(observed)),
+    ...(unread.length > 0 || seesNodes ? unread : unreadAfterFaults(observed)),
+    ...untestedFaults(observed),
+  ];
   // One error often explains several gaps, and is quoted at the last of them.
   return [...new Set(all)].map((sentences, index, gaps) => {
     const [gap, error] = sentences.split(errorLead) as [string, string?];
@@ -48,7 +54,7 @@ export function missingIn(observed: Observed): string[] {
 }
 
 const isAnswered = ({ outcome, isMismatch }: Operation): boolean => outcome === "ok" || isMismatch === true;
-const isAnsweredRead = (operation: Operation): boolean =>
+export const isAnsweredRead = (operation: Operation): boolean =>
   isAnswered(operation) && keysReadBy(operation).length > 0;
 
 /** The least that any pass needs, also by Maelstrom's rules. */
@@ -68,7 +74,7 @@ function lastError(operations: History): string {
 }
 
 /** Whether some answer has the value that this operation wrote. That proves a write whose own answer was lost. */
-function shownIn(answers: History): (write: Operation) => boolean {
+export function shownIn(answers: History): (write: Operation) => boolean {
   let shown: Set<string> | undefined;
   const valuesIn = (value: Value): Value[] => (isList(value) ? [value, ...value.flatMap(valuesIn)] : [value]);
   return (write) => {
@@ -101,10 +107,32 @@ function failingKinds(history: History, answers: History): [string, History][] {
 export const onlyAtTheEnd = (kind: string, attempts: History): string =>
   `No ${kind} succeeded in ${plural(attempts.length, "attempt")} during the load (the first success came after the load), so that kind of operation was hardly tested: let the load run longer, or find out why.${lastError(attempts)}`;
 
-function kindsWithoutSuccess({ history, answers, faults, isReplay }: Observed): string[] {
+/** Whether a read shows that a write with an unknown outcome took effect. */
+function provedIn(answers: History): (write: Operation) => boolean {
   const isShown = shownIn(answers);
-  const isProved = (each: Operation) => each.outcome === "unknown" && each.input !== null && isShown(each);
-  const never = failingKinds(history, answers).filter(([, all]) => !all.some(isProved));
+  return (write) => write.outcome === "unknown" && write.input !== null && isShown(write);
+}
+
+export function neverSucceeded({ history, answers }: Observed): [string, History][] {
+  const isProved = provedIn(answers);
+  return failingKinds(history, answers).filter(([, all]) => !all.some(isProved));
+}
+
+/** The retries of the ending show that the system takes writes, but they are not the writes that met the bug. */
+function unwrittenReplay({ history, answers, tested, isReplay }: Observed): string[] {
+  if (!isReplay) return [];
+  const writes = history.filter((each) => isWrite(each) && !isRetry(each));
+  if (writes.some(hasSucceeded) || writes.some(provedIn(answers)) || explainsFailures(tested, writes))
+    return [];
+  return [
+    `None of the replayed writes succeeded, so the replay could not meet its bug: find out why, or hunt again.${lastError(writes)}`,
+  ];
+}
+
+function kindsWithoutSuccess(observed: Observed): string[] {
+  const { history, answers, faults, isReplay } = observed;
+  const isProved = provedIn(answers);
+  const never = neverSucceeded(observed);
   // A run tries a write again at its end, for long enough to tell whether the system has recovered.
   const retries = history.filter((each) => isRetry(each) && isWrite(each));
   const isOther = ([kind]: [string, History]) => !never.some(([other]) => other === kind);
@@ -217,9 +245,27 @@ function unreadKeys({ history, answers, faults }: Observed): string[] {
   ];
 }
 
-function untestedFaults({ faults, tested, missing = [], isReplay }: Observed): string[] {
-  // Its run gets a warning.
-  if (isReplay) return [];
+/** Reads that were tried after the last fault must not all fail. Steps must try one once that fault has begun. */
+export function unreadAfterFaults({ answers, faults, isScript }: Observed): string[] {
+  const began = faults.reduce(
+    (last, { from, isSetting }) => (isSetting ? last : Math.max(last, from)),
+    -Infinity,
+  );
+  if (began === -Infinity) return [];
+  const ended = Math.max(began, healedAt(faults));
+  const reads = answers.filter((each) => keysReadBy(each).length > 0);
+  const tried = reads.filter(({ invoked }) => invoked > ended);
+  const isRead =
+    tried.length > 0
+      ? tried.some(isAnswered)
+      : !isScript || reads.some((read) => isAnswered(read) && read.returned > began);
+  if (isRead) return [];
+  return [
+    `No read succeeded after the last fault, so a loss would not show: let a client read at the end.${lastError(tried)}`,
+  ];
+}
+
+export function untestedFaults({ faults, tested, missing = [], isReplay, isScript }: Observed): string[] {
   // The run has better advice for them.
   if (faults.every(({ name }) => missing.some((gap) => gap.includes(`"${name}"`)))) return [];
   if (tested.size > 0 || faults.some(({ impact }) => impact === "moot")) return [];
@@ -227,7 +273,10 @@ function untestedFaults({ faults, tested, missing = [], isReplay }: Observed): s
   const why = faults.every(({ impact }) => impact === "idle")
     ? "stopped a message"
     : "overlapped a client operation after the first write";
-  return [
-    `No fault ${why}, so none has tested anything (${names}): let the load run during the faults, or raise its rate.`,
-  ];
+  const advice = isReplay
+    ? "let the faults last longer, or hunt again"
+    : isScript
+      ? "make requests during the faults, and read after them"
+      : "let the load run during the faults, or raise its rate";
+  return [`No fault ${why}, so none has tested anything (${names}): ${advice}.`];
 }

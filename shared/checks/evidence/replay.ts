@@ -30,3 +30,16 @@ export function mayFailInReplay(
     !isRetry(attempt) && !attempt.isFinal && faults.some(({ from }) => from < attempt.returned);
   return takesWrites(history) && attempts.every((each) => isOwnRefusal(each) || followsFault(each));
 }
+
+/**
+ * Whether these faults explain that no replayed write succeeded. A write that lost its response was carried out, whatever
+ * its client was told. And the fix of a bug may be to refuse writes during a fault, as in a minority partition.
+ */
+export function explainsFailures(faults: ReadonlySet<FaultInterval>, writes: History): boolean {
+  const isDuringFault = ({ invoked }: Operation): boolean =>
+    faults.values().some(({ from, to }) => from < invoked && invoked < to);
+  return (
+    faults.values().some(({ caught, impact }) => caught !== undefined && impact === "hit") ||
+    writes.every(isDuringFault)
+  );
+}

@@ -3,8 +3,12 @@ import type { FaultInterval, History } from "../types.ts";
 
 /** What is known of a history beyond its operations. */
 export interface Circumstances {
-  /** Makes warnings of the gaps in the evidence, provided that an answer was compared and nothing is in `missing`. */
+  /** Makes warnings of the gaps in the evidence, as far as ./least.ts allows. */
   readonly allowsGaps?: boolean | undefined;
+  /** True when the user's steps made every request and every fault. */
+  readonly isScript?: boolean | undefined;
+  /** True for one key of a longer history, in which a type of operation may have succeeded on other keys. */
+  readonly isOneKey?: boolean | undefined;
   /** True when the load has repeated a few operations of an earlier run. ./replay.ts says what that changes. */
   readonly isReplay?: boolean | undefined;
   readonly faults?: readonly FaultInterval[] | undefined;

@@ -7,6 +7,7 @@ import { asSentence, plural } from "../../text/phrases.ts";
 import { weighed } from "../check-model.ts";
 import { verdictsOf, withNotes } from "../describe.ts";
 import { evidenceOf } from "../evidence/evidence.ts";
+import { mayPassWithGaps } from "../evidence/least.ts";
 import type { Circumstances } from "../evidence/types.ts";
 import { isOfFinalClient } from "../evidence/final-reads.ts";
 import { takesWrites } from "../evidence/replay.ts";
@@ -70,10 +71,11 @@ export const ownModel = (
         : []),
       ...(onlyWarns ? [] : gaps),
     ];
-    const evidence = evidenceOf(name, asReadsSee(whole), { ...circumstances, missing });
+    const seen = asReadsSee(whole);
+    const evidence = evidenceOf(name, seen, { ...circumstances, missing });
     const isJudged = !isUnread && history.some(({ outcome }) => outcome === "ok") && parts.every(hasCompared);
     return withNotes(
-      weighed(verdict, evidence, circumstances.allowsGaps && isJudged && !circumstances.missing?.length),
+      weighed(verdict, evidence, isJudged && mayPassWithGaps(name, seen, circumstances)),
       onlyWarns ? gaps.map((gap) => `Warning: ${gap}`) : [],
     );
   },

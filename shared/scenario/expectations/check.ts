@@ -12,12 +12,11 @@ import type { ExpectationResult } from "../run.types.ts";
 import { formatDuration } from "../../text/settings/phrases.ts";
 import { catchUpMs, finalReadersOf } from "../workload/final-readers.ts";
 import { placedFaults } from "../../checks/recorded/faults.ts";
-import { checkedType } from "../workload/named.ts";
+import { checkedType, checksIn, isWaiver } from "../workload/named.ts";
 import { historyFor, historyOf } from "../workload/history.ts";
 import { misaimedFaults } from "./idle-faults.ts";
 import { nameOfCall } from "./clients.ts";
 import { asResult, type Judge, perSubject, result, type Subject, withNotes } from "./subject.ts";
-import { hasSucceeded, isWrite } from "../../checks/evidence/touches.ts";
 import { inShort } from "../../checks/value.ts";
 import { mixTypes } from "../../workloads/mix.ts";
 import { mayLackCalm } from "./standstills.ts";
@@ -50,7 +49,7 @@ function circumstancesOf(
 ): Circumstances {
   const { scenario, record, dialect, client } = subject;
   const faults = faultsOf(subject);
-  const types = scenario.expect.flatMap((each) => ("check" in each ? checkedType(each.check) : []));
+  const types = checksIn(scenario.expect).map(checkedType);
   const others = [...new Set(types)]
     .filter((other) => other !== type)
     .map((other) => historyOf({ calls: record.calls, events: [] }, client, other));
@@ -72,10 +71,17 @@ function circumstancesOf(
     ...(isCalm ? ["No fault took place: give the storm more time."] : []),
     ...(record.ending?.unready ? [`${record.ending.unready} So the final reads prove nothing.`] : []),
   ];
-  // Steps whose writes all failed have tested nothing, and unlike a stored history they can be run again.
-  const writes = history.filter(isWrite);
-  const allowsGaps = isPlainSteps(subject) && (writes.length === 0 || writes.some(hasSucceeded));
-  return { faults, nodes: record.ending?.nodes, others, leftOut, missing, allowsGaps, isReplay };
+  const isScript = isPlainSteps(subject);
+  return {
+    faults,
+    nodes: record.ending?.nodes,
+    others,
+    leftOut,
+    missing,
+    allowsGaps: isScript,
+    isScript,
+    isReplay,
+  };
 }
 
 /** True when the user wrote every request and every fault, so that Lightcone drives nothing. */
@@ -171,8 +177,16 @@ function judgeOwn(is: "valid" | "invalid", subject: Subject): ExpectationResult 
   }
 }
 
+function judgeWaived({ model }: Check, { scenario }: Subject): ExpectationResult {
+  const words = `the history need not be valid under the model ${model}`;
+  return scenario.expect.every(isWaiver)
+    ? result(words, "unknown", "Nothing else is expected, so the run could not fail: add an expectation.")
+    : result(words, "holds", "It was not checked.");
+}
+
 export const judgeCheck: Judge<"check"> = (check, subject) => {
   const { model, is, only, consistency } = check;
+  if (is === "any") return judgeWaived(check, subject);
   if (model === "workload") return judgeOwn(is, subject);
   const { record, dialect, client } = subject;
   const words = `the history${only ? " of strong keys" : ""} is ${is} under the model ${model}`;

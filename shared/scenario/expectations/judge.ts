@@ -82,8 +82,9 @@ export function judge(
         return result(name, "unknown", "No events were kept.");
       const seen = seesEnding ? subject : earlier;
       const judged = judgeOne(value, seen);
+      // The retries of the ending count, as they do for a check of the same run.
       const weighed =
-        weighs !== undefined && hasLoad && value !== false ? withEvidence(judged, weighs, earlier) : judged;
+        weighs !== undefined && hasLoad && value !== false ? withEvidence(judged, weighs, subject) : judged;
       return withStandstills(
         weighed,
         seen,

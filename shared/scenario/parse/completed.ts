@@ -1,10 +1,10 @@
-/** Completes a scenario that is valid by its schema: with its system, the defaults of its kind, and its default check. */
+/** Completes a scenario that is valid by its schema: with its system, the defaults of its kind, and its load's checks. */
 import { shippedWorkloadOf } from "../workload/named.ts";
 import { dialectOf } from "../../kinds/dialects.ts";
 import type { Scenario } from "../schema.ts";
 import { spelt } from "./features.ts";
 import { workloads } from "../../workloads/all.ts";
-import { checksOf } from "../workload/defaults.ts";
+import { addedChecks } from "../workload/defaults.ts";
 import type { NamedSystem } from "../../node/system-file.ts";
 import type { AlgorithmInfo } from "../../node/algorithm-info.ts";
 
@@ -18,9 +18,10 @@ export function completed(
   const named = system ? { ...parsed, cluster: { ...parsed.cluster, system } } : parsed;
   const dialect = dialectOf(named.cluster);
   const scenario = withClients(dialect.withDefaults?.(named, spelt(source)) ?? named, source);
-  const { load, expect } = scenario;
-  if (load === undefined || expect.length > 0) return scenario;
-  return { ...scenario, expect: dialect.promises?.(scenario, algorithm) ?? checksOf(load) };
+  if (scenario.load === undefined) return scenario;
+  // They come last, so that a problem is reported at the line of its expectation.
+  const added = dialect.promises?.(scenario, algorithm) ?? addedChecks(scenario);
+  return { ...scenario, expect: [...scenario.expect, ...added] };
 }
 
 /** A workload's clients are spread evenly over the nodes. Real servers have more by their own default. */

@@ -22,7 +22,7 @@ import {
 import { operationNames } from "../schema/expectations.ts";
 import { shotsOf } from "../slide-labels.ts";
 import { allActionsOf } from "./names.ts";
-import { checkedType } from "../workload/named.ts";
+import { checkedType, isWaiver } from "../workload/named.ts";
 import { formatOf, kindFormat } from "../../kinds/formats.ts";
 
 /** A part of the file, and the features that it needs. `what` describes a value, and by default it is the field. */
@@ -58,8 +58,10 @@ export function* featureProblems(scenario: Scenario, source?: unknown): Generato
 }
 
 /** A default check needs only what its load needs, and the refusal must name the line of that. */
-const withoutDefaultChecks = (scenario: Scenario, source: unknown): Scenario =>
-  source === undefined || spelt(source).expect?.length ? scenario : { ...scenario, expect: [] };
+export const withoutDefaultChecks = (scenario: Scenario, source: unknown): Scenario =>
+  source === undefined
+    ? scenario
+    : { ...scenario, expect: scenario.expect.slice(0, spelt(source).expect?.length ?? 0) };
 
 function* ownProblems(scenario: Scenario, kind: Traits): Generator<Problem> {
   const { settings } = scenario.cluster;
@@ -153,6 +155,7 @@ function* actionUses({ name, value }: Action, path: Path): Generator<Use> {
 
 /** An expectation about the results of an action needs what that action needs. */
 function* expectationUses(expectation: Expectation, path: Path, hasOwnNames: boolean): Generator<Use> {
+  if (isWaiver(expectation)) return;
   yield* fieldUses(expectation, path, needs.expectationNeeds);
   const f = operationNames.find((name) => "operations" in expectation && expectation.operations.f === name);
   if (f !== undefined && !hasOwnNames) {

@@ -58,7 +58,7 @@ export const expectationSchemas = {
   check: z
     .strictObject({
       model: z.enum([...modelNames, "workload"]),
-      is: z.enum(["valid", "invalid"]).default("valid"),
+      is: z.enum(["valid", "invalid", "any"]).default("valid").describe('"any" turns the check off.'),
       only: z.literal("strong").optional().describe("Leaves eventual and causal operations out."),
       consistency: isolationLevels,
     })

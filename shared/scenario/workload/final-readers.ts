@@ -5,6 +5,7 @@ import type { Scenario } from "../schema.ts";
 import type { Check } from "../schema/expectations.ts";
 import type { Client } from "./client.ts";
 import { checksOf } from "./defaults.ts";
+import { checksIn } from "./named.ts";
 
 /** Without a `calm`, nodes that lag behind have so long to agree. Maelstrom waits as long. */
 export const catchUpMs = 10_000;
@@ -25,9 +26,7 @@ export function finalReadersOf(
     return workload.isEventual || isWanted ? [workload] : [];
   }
   if (load === undefined && (planned?.operations.length ?? 0) === 0) return [];
-  const checks = [...(realTime && load ? checksOf(load) : []), ...expect].flatMap((each) =>
-    "check" in each ? each.check : [],
-  );
+  const checks = checksIn([...(realTime && load ? checksOf(load) : []), ...expect]);
   const all = checks.flatMap((check) => {
     const workload = check.model === "workload" ? cluster.workload : workloadOfModel(check.model);
     return workload === undefined ? [] : { ...workload, check };

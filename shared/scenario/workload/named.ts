@@ -2,7 +2,7 @@
 import { isCodeFile } from "../../text/code-file.ts";
 import { type WorkloadName, workloadOfModel } from "../../workloads/all.ts";
 import type { DataType } from "../../workloads/types.ts";
-import type { Scenario } from "../schema.ts";
+import type { Expectation, Scenario } from "../schema.ts";
 import type { Check } from "../schema/expectations.ts";
 
 type Loaded = { readonly load?: Scenario["load"] };
@@ -16,3 +16,11 @@ export const shippedWorkloadOf = (scenario: Loaded): WorkloadName | undefined =>
 /** The type of the operations that a check judges. */
 export const checkedType = ({ model }: Pick<Check, "model">): DataType =>
   model === "workload" ? "own" : workloadOfModel(model).type;
+
+/** True for `is: any`, which only turns the load's check off. */
+export const isWaiver = (expectation: Expectation): boolean =>
+  "check" in expectation && expectation.check.is === "any";
+
+/** The checks that a run makes. */
+export const checksIn = (expect: readonly Expectation[]): Check[] =>
+  expect.flatMap((each) => ("check" in each && !isWaiver(each) ? each.check : []));

@@ -38,6 +38,11 @@ const keptReplay = (name: string, more: object) => ({
   },
 });
 
+const onlyLike = {
+  name: "a replay of one like",
+  load: { for: "100ms", replay: [{ id: 1, at: "50ms", client: 1, f: "like" }] },
+};
+
 /** Only the first loss can show a retry of a like. */
 const twoLosses = {
   name: "a replay whose earlier loss waits",
@@ -73,6 +78,18 @@ export const idleFaults: Case[] = application("tally", undefined, [
     "invalid",
     /requests were made/,
     keptReplay("a replay whose loss waits", { awaitLoss: "30s" }),
+  ],
+  ["warms-up", "unknown", /None of the replayed writes succeeded/, onlyLike],
+  ["none", "valid", undefined, onlyLike],
+  [
+    "retries",
+    "invalid",
+    /requests were made/,
+    {
+      name: "expecting successes",
+      script: script("one answer lost", ...during(loss("app-1", "db", 1))),
+      fields: { expect: [{ operations: { outcome: "ok", "at-least": 1 } }] },
+    },
   ],
   ["retries-a-late-like", "invalid", /requests were made/, twoLosses],
   ["late-like", "valid", undefined, twoLosses],

@@ -1,4 +1,4 @@
-/** A stored history gets its model's verdict, and the gaps in its evidence are warnings. */
+/** A stored history gets its model's verdict, and the gaps in its evidence are warnings unless it could not have failed. */
 import { expect, it } from "vitest";
 import {
   checkHistory,
@@ -19,8 +19,7 @@ function check(name: string, options: Partial<CheckOptions> = {}) {
 
 it.each([
   ["unread-key", /Key b was written, but not read/],
-  ["cas-failed", /No cas succeeded/],
-  ["one-transaction", /not read afterwards/],
+  ["idle-fault", /none has tested anything/],
   ["one-id", /Only one id/],
   ["transfer-unseen", /stale or transfers are lost/],
   ["lagging-reader", /stale or lost/],
@@ -29,6 +28,69 @@ it.each([
   const gap = expect.stringMatching(words);
   expect(check(name)).toMatchObject({ verdict: "valid", notes: [gap], evidence: { missing: [gap] } });
   expect(check(name, { requireEvidence: true })).toMatchObject({ verdict: "unknown", summary: gap });
+});
+
+it.each([
+  ["writes-failed", /No write succeeded/],
+  ["cas-failed", /No cas succeeded/],
+  ["read-first", /not read afterwards/],
+  ["one-transaction", /not read afterwards/],
+  ["one-acquire", /not read afterwards/],
+])("%s is unknown", (name, words) => {
+  expect(check(name)).toMatchObject({ verdict: "unknown", summary: expect.stringMatching(words) });
+});
+
+/** A line is "process type f value", or "start" or "stop" of a crash. */
+function historyOfLines(text: string) {
+  const lines = text.split(", ").map((line) => {
+    const [process, type, f, value = "null"] = line.split(" ");
+    return type === undefined
+      ? { process: "nemesis", type: "info", f: line, value: "kill A", kind: "crash" }
+      : { process, type, f, value: JSON.parse(value) as unknown };
+  });
+  return parseHistory(jsonLines(...lines));
+}
+
+const written = "a invoke write 1, a ok write 1";
+const read = "b invoke read, b ok read 1";
+const failedRead = "b invoke read, b fail read";
+const register = {
+  init: () => null,
+  step: (state: unknown, { f, input }: { f: string; input: unknown }) =>
+    f === "read" ? { state, output: state } : { state: input },
+} as CheckOptions["model"];
+
+it.each([
+  ["unknown", "all writes fail", "a invoke write 1, a fail write 1, b invoke read, b ok read"],
+  [
+    "unknown",
+    "no read shows a write that timed out",
+    "a invoke write 1, a info write 1, b invoke read, b ok read",
+  ],
+  ["unknown", "the only read comes first", `b invoke read, b ok read, ${written}`],
+  ["unknown", "the only read overlaps the write, and misses it", `b invoke read, ${written}, b ok read`],
+  ["unknown", "all reads after a fault fail", `${written}, ${read}, start, stop, ${failedRead}`],
+  ["unknown", "all reads in a fault that lasts fail", `${written}, ${read}, start, ${failedRead}`],
+  ["unknown", "only reads during the fault succeed", `${written}, start, ${read}, stop, ${failedRead}`],
+  ["valid", "one read after the fault succeeds", `${written}, start, stop, ${read}, ${failedRead}`],
+  ["valid", "reads fail only during the fault", `${written}, start, ${failedRead}, stop, ${read}`],
+  ["valid", "it ends with a fault", `${written}, ${read}, start, stop`],
+  ["valid", "it ends with a write", `${written}, ${read}, start, stop, a invoke write 2, a ok write 2`],
+])("a history is %s if %s", (verdict, _, text) => {
+  for (const model of ["register" as const, register])
+    expect(checkHistory(historyOfLines(text), { model }).verdict).toBe(verdict);
+});
+
+it.each([
+  ["valid", "a read shows the write that it overlaps", `b invoke read, ${written}, b ok read 1`],
+  ["valid", "a read shows a write that timed out", `c invoke write 1, c info write 1, ${read}, ${written}`],
+  [
+    "invalid",
+    "a wrong read comes before the gap",
+    `${written}, b invoke read, b ok read 2, start, ${failedRead}`,
+  ],
+])("a history is %s if %s", (verdict, _, text) => {
+  expect(checkHistory(historyOfLines(text), { model: "register" }).verdict).toBe(verdict);
 });
 
 it("has no warning without a gap", () => {

@@ -2,6 +2,8 @@ import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { parse } from "yaml";
+import { withoutDefaultChecks } from "../../../shared/scenario/parse/features.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { expand } from "../../../shared/scenario/plan.ts";
 import { scenarioToYaml } from "../../../shared/scenario/write.ts";
@@ -15,7 +17,7 @@ describe("a scenario that is written", () => {
     await fc.assert(
       fc.property(scenarios, (made) => {
         const text = scenarioToYaml(made);
-        expect(readBack(text), text).toEqual(made);
+        expect(withoutDefaultChecks(readBack(text), parse(text)), text).toEqual(made);
       }),
       { numRuns: sweep(150) },
     );

@@ -45,6 +45,7 @@ const storm: StormMaker = (_, draw) => ({ faultOf: (_crash, nodes) => crashFault
 export const algorithmDialect: Dialect = {
   codeProblems: (scenario, names, loaded) => codeProblems(scenario, names, infoFor(scenario, loaded)),
   promises(scenario, loaded) {
+    if (scenario.expect.some((each) => "always" in each || "at-end" in each)) return [];
     const info = infoFor(scenario, loaded);
     return info && expectationsOf(info).map((written) => expectationSchema.parse(written));
   },

@@ -38,6 +38,8 @@ const judges: Judges<keyof typeof programAdditions.expectations> = {
 export const programDialect: Dialect = {
   withDefaults: withProgramDefaults,
   problems: programProblems,
+  promises: ({ expect }) =>
+    expect.some((each) => "workload" in each || "check" in each) ? [] : [{ workload: {} }],
   faults: nemesisOf,
   client: programClient,
   judges,

@@ -1,23 +1,27 @@
 /** What the store promises of each part of a load, and which calls a check judges. */
 import { plural } from "../../../text/phrases.ts";
-import { checkedType } from "../../../scenario/workload/named.ts";
+import { checkedType, checksIn } from "../../../scenario/workload/named.ts";
 import type { Dialect } from "../../../scenario/dialect.ts";
 import type { Expectation, Scenario } from "../../../scenario/schema.ts";
-import { checksOf } from "../../../scenario/workload/defaults.ts";
+import { checksOf, namesCheckOf } from "../../../scenario/workload/defaults.ts";
 import { isStrong, isStrongCall } from "./strong.ts";
 import { hasUnjudgedComparison } from "./transactions.ts";
 
 /** Only strong keys are linearizable. Of the others, each read must follow from the writes, and none may be lost. */
-export function storePromises({ load, cluster }: Scenario): Expectation[] {
+export function storePromises(scenario: Scenario): Expectation[] {
+  const { load, cluster, expect } = scenario;
   const { prefixes, consistency: asked } = load!;
   const consistency = asked === "any" ? undefined : asked;
   const strong = prefixes.filter((prefix) => isStrong({ key: `${prefix}1`, consistency }, cluster));
-  return checksOf(load!).flatMap((expectation): Expectation[] => {
-    const isOfKeys = "check" in expectation && expectation.check.model === "kv";
-    if (!isOfKeys || strong.length === prefixes.length) return [expectation];
-    const ofStrong =
-      strong.length === 0 ? [] : [{ check: { ...expectation.check, only: "strong" as const } }];
-    return [...ofStrong, { "explained-reads": "unless-lost" }];
+  const has = (name: string): boolean => expect.some((each) => name in each);
+  const ofAllKeys = expect.filter((each) => "check" in each && each.check.only === undefined);
+  const isEventualNamed = has("explained-reads") || has("lost-writes") || namesCheckOf(ofAllKeys, "keys");
+  return checksIn(checksOf(load!)).flatMap((check): Expectation[] => {
+    const isNamed =
+      namesCheckOf(expect, checkedType(check)) || (check.model === "unique-ids" && has("unique-ids"));
+    if (check.model !== "kv" || strong.length === prefixes.length) return isNamed ? [] : [{ check }];
+    const ofStrong = isNamed || strong.length === 0 ? [] : [{ check: { ...check, only: "strong" as const } }];
+    return isEventualNamed ? ofStrong : [...ofStrong, { "explained-reads": "unless-lost" }];
   });
 }
 

@@ -3,7 +3,6 @@ import type { NodeId } from "../../../ids.ts";
 import type { Dialect } from "../../../scenario/dialect.ts";
 import type { History } from "../../../checks/types.ts";
 import type { Gaps, Subject } from "../../../scenario/expectations/subject.ts";
-import { checksOf } from "../../../scenario/workload/defaults.ts";
 import { startOf } from "../../../trace/faults/cases.ts";
 import type { Expectation, Scenario, ScenarioSource } from "../../../scenario/schema.ts";
 import { fatalIn, isMisbehaviour } from "../../../trace/misbehaviour.ts";
@@ -63,18 +62,14 @@ function mixOf(
   return operations.includes("add") && !operations.includes("put") ? { ...mix, put: 0, get: 0, add: 1 } : mix;
 }
 
-/** `workload` means what it does for programs: the checks of the load, and the share of operations that must succeed. */
+/** `workload` means what it does for programs: the share of operations that must succeed, beside the load's checks. */
 function expectationsOf({ load, expect }: Scenario): Expectation[] {
-  // Further ones come last, so that a problem is reported at the line of its expectation.
-  const further: Expectation[] = [];
-  const written = expect.map((expectation): Expectation => {
+  return expect.map((expectation): Expectation => {
     if (!("workload" in expectation) || load === undefined) return expectation;
     const { availability, ...others } = expectation.workload;
     if (availability === undefined || Object.keys(others).length > 0) return expectation;
-    if (further.length === 0 && !expect.some((each) => "check" in each)) further.push(...checksOf(load));
     return { operations: { outcome: "ok", share: availability === "total" ? 1 : availability } };
   });
-  return [...written, ...further];
 }
 
 function gapsIn(history: History, { scenario, record, faults, client }: Subject): Gaps {

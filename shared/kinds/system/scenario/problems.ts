@@ -1,5 +1,6 @@
 /** Checks what only a scenario of real servers must satisfy. Most of it needs the system file. */
-import { shippedWorkloadOf, workloadFileOf } from "../../../scenario/workload/named.ts";
+import { isWaiver, shippedWorkloadOf, workloadFileOf } from "../../../scenario/workload/named.ts";
+import { withoutDefaultChecks } from "../../../scenario/parse/features.ts";
 import type { SystemInfo } from "../../../node/system-file.ts";
 import { operationFor } from "../operations.ts";
 import { clientNodesOf, servedAt } from "../traits.ts";
@@ -63,12 +64,9 @@ export function* systemProblems(
       path: ["load"],
       message: `no node serves clients: add one that does, or give a process "clients: true" in the system file`,
     };
-  // A load without `expect` may only write. Its verdict then says that nothing was read.
+  // A load without a written check may only write. Its verdict then says that nothing was read.
   if (workloadFileOf(scenario) === undefined)
-    yield* operationProblems(
-      source !== undefined && !source.expect?.length ? { ...scenario, expect: [] } : scenario,
-      cluster.system.info,
-    );
+    yield* operationProblems(withoutDefaultChecks(scenario, source), cluster.system.info);
   else if (cluster.workload !== undefined)
     yield* callProblems(scenario, Object.keys(cluster.workload.access));
   yield* roleProblems(scenario, cluster.system.info);
@@ -96,7 +94,8 @@ function* operationsIn(scenario: Scenario): Generator<readonly [Path, f: string,
     const named = "operations" in expectation ? expectation.operations : {};
     if (named.f !== undefined && !usualNames.includes(named.f))
       yield [["expect", index, "operations", "f"], named.f, named.node ?? ""];
-    if (!("check" in expectation) || expectation.check.model === "workload") continue;
+    if (!("check" in expectation) || expectation.check.model === "workload" || isWaiver(expectation))
+      continue;
     const checked = workloadOfModel(expectation.check.model);
     yield [
       ["expect", index],

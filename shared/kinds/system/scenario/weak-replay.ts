@@ -17,9 +17,10 @@ export function weakReplayWarnings(record: RunRecord, { verdict }: Pick<RunVerdi
   const losses = faultsIn(record).filter(({ kind }) => kind === "answers");
   // A write that lost its answer was carried out, whatever its client was told.
   const hasWritten = writes.some(hasSucceeded) || losses.some(({ impact }) => impact === "hit");
+  // Without a fault to explain that, the run would be unknown.
   if (writes.length > 0 && !hasWritten)
     return [
-      "None of the replayed writes succeeded, so this run may have missed the bug: run it several times, or hunt again.",
+      "Each replayed write failed during a fault. That is right only if the system must refuse writes then.",
     ];
   return losses
     .filter(({ impact, action }) => impact === "idle" && action === undefined)

@@ -48,7 +48,7 @@ export const judgedTopic = (property: Property, expectation: Expectation): Topic
 
 export const historyTopics = ({ left }: Runs): Topic[] =>
   left.scenario.expect.flatMap((expectation) => {
-    if (!("check" in expectation)) return [];
+    if (!("check" in expectation) || expectation.check.is === "any") return [];
     const { model } = expectation.check;
     const quality =
       model === "kv" || model === "register" ? "linearizable" : `valid under the model ${model}`;

@@ -22,6 +22,9 @@ const ways = {
     url === "/like" ? ways["retries-late"](url, method) : ask(url, method),
   /** The lab takes a GET for a read, so this retry never happens. */
   "retries-a-get": (url, method) => (url === "/view" ? ways.retries(url, "GET") : ask(url, method)),
+  /** Its first like fails, and so cannot be counted twice. */
+  "warms-up": (url, method) =>
+    url === "/like" && count++ === 0 ? Promise.reject(new Error("warming up")) : ways.retries(url, method),
   "own-counts": (url) => Promise.resolve(String(url === "/count" ? count : ++count)),
 };
 

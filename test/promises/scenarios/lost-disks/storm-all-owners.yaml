@@ -30,3 +30,5 @@ expect:
   - operations: { client: reader, outcome: ok, value: new, count: 3 }
   - converged: true
   - settled: true
+  # Every key may be lost, which leaves no read to explain.
+  - check: { model: kv, is: any }

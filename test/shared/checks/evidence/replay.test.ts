@@ -51,13 +51,13 @@ function judged({ operations, faults = [], rules }: Case, isReplay: boolean) {
 }
 
 const paid = ["pay ok", "total ok final"];
+const retried = ["pay ok retry", "total ok final"];
 const earlyKill: FaultInterval = { name: "db killed", kind: "crash", from: -2, to: -1 };
 const firstCut: FaultInterval = { name: "partition", kind: "network", from: -1, to: 1.5 };
 const idleCut: FaultInterval = { ...firstCut, impact: "idle" };
 
 it.each<[string, Case]>([
   ["its fault came before the first write", { operations: paid, faults: [earlyKill] }],
-  ["its partition stopped no message", { operations: paid, faults: [idleCut] }],
   ["its fault hit the only read of one kind", { operations: ["look timeout", ...paid], faults: [firstCut] }],
   [
     "one kind of write is always refused",
@@ -92,11 +92,32 @@ it.each<[string, Case]>([
       faults: [firstCut],
     },
   ],
+  ["its partition stopped no message", { operations: paid, faults: [idleCut] }],
+  ["only a retry has written", { operations: ["pay timeout", ...retried] }],
+  ["its writes are refused without a fault", { operations: ["pay refused", ...retried] }],
+  ["its writes fail after the fault", { operations: ["pay timeout", ...retried], faults: [earlyKill] }],
+  [
+    "only some of its failed writes met the fault",
+    { operations: ["pay timeout", "pay timeout", ...retried], faults: [firstCut] },
+  ],
   ["a read fails without a fault", { operations: ["look timeout", ...paid] }],
   ["the final read fails", { operations: ["pay ok", "total timeout final"], faults: [firstCut] }],
   ["no check has looked at an answer", { operations: paid, rules: { check: noneIsNegative("refund") } }],
 ])("a replay is unknown when %s", (_, run) => {
   expect(judged(run, true).verdict).toBe("unknown");
+});
+
+it.each<[string, Case]>([
+  ["are refused during a partition", { operations: ["pay refused", ...retried], faults: [firstCut] }],
+  [
+    "lost their responses",
+    {
+      operations: ["pay timeout", ...retried],
+      faults: [{ ...firstCut, from: 0.5, impact: "hit", caught: [0] }],
+    },
+  ],
+])("a replay passes when all its writes %s", (_, run) => {
+  expect(judged(run, true).verdict).toBe("valid");
 });
 
 it("counts a fault before the first write as tested, but not one that met nothing", () => {

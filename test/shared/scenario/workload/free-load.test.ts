@@ -5,7 +5,7 @@ import { played, scenarioOf as programScenario } from "../../kinds/program/scena
 
 /** Without the expectation `workload`, these workloads make no final reads. */
 const scenarioOf = (workload: string, nodes: number, load: string) =>
-  programScenario(workload, nodes, `${load}\nexpect: [operations: { at-least: 0 }]`);
+  programScenario(workload, nodes, `${load}\nexpect: [check: { model: ${workload}, is: any }]`);
 const between = (calls: readonly CallRecord[], from: number, to: number) =>
   calls.filter(({ invokedAt }) => invokedAt >= from && invokedAt < to).length;
 

@@ -55,6 +55,7 @@ describe("the store", () => {
     ["invalid", "violated"],
   ])("gets a warning for an unread key in plain steps that are expected to be %s", (is, verdict) => {
     const steps = `steps:
+  - do: { put: { node: node-1, key: k, value: a } }
   - do: { get: { node: node-1, key: k } }
   - do: { put: { node: node-1, key: j, value: a } }
 expect: [check: { model: kv, is: ${is} }]`;
@@ -66,9 +67,11 @@ expect: [check: { model: kv, is: ${is} }]`;
   it("is not passed by a judge that looks into its nodes when the faults came after the load", () => {
     const steps = "steps: [{ at: 2s, do: { isolate: node-1 } }, { after: 1s, do: { heal: all } }]";
     const { verdict } = play(parsed(store, `load: { for: 1s }\n${steps}\nexpect: [no-lost-writes: true]`));
-    expect(verdict.results).toMatchObject([
-      { verdict: "unknown", found: expect.stringMatching(/^No fault overlapped a client operation/) },
-    ]);
+    const unknown = {
+      verdict: "unknown",
+      found: expect.stringMatching(/^No fault overlapped a client operation/),
+    };
+    expect(verdict.results).toMatchObject([unknown, unknown]);
   });
 
   it("does not take the settings of all links for a fault", () => {

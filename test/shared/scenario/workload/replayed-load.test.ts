@@ -11,7 +11,7 @@ const load = `load:
     - { id: 5, at: 20ms, client: 2, f: echo, value: b }
     - { id: 6, at: 30ms, client: 1, f: echo, value: c, uses: [5] }
     - { id: 9, at: 40ms, client: 3, f: echo, value: d }
-expect: [operations: { at-least: 0 }]`;
+expect: [check: { model: lin-kv, is: any }]`;
 
 it("keeps nodes and times, and waits for a busy client and for a needed answer", () => {
   const { calls } = played(scenarioOf("echo", 3, load), { answerMs: () => 100 });

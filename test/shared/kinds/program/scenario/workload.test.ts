@@ -196,13 +196,23 @@ describe("faults", () => {
     });
   });
 
-  it("that met no message leave a pass with a warning, in a replay and by Maelstrom's rules", () => {
+  it("that met no message make a replay unknown, and leave a pass with a warning by Maelstrom's rules", () => {
     const sent = { node: "n0", peer: "n1", type: "send", op: "put", name: "X" };
     const warnings = ["No fault tested anything, so the run could not reveal a bug that needs a fault."];
-    for (const rest of [replay, `${storm("partition")}\nexpect: [workload: { maelstromRules: true }]`]) {
-      expect(judged({ rest, events: [sent, partition] })).toMatchObject({ verdict: "holds", warnings });
-      expect(judged({ rest, events: [sent, partition, lost] }).warnings).toEqual([]);
-    }
+    const lenient = `${storm("partition")}\nexpect: [workload: { maelstromRules: true }]`;
+    expect(judged({ rest: lenient, events: [sent, partition] })).toMatchObject({
+      verdict: "holds",
+      warnings,
+    });
+    expect(judged({ rest: replay, events: [sent, partition] })).toMatchObject({
+      verdict: "unknown",
+      found: expect.stringMatching(/^No fault stopped a message.* hunt again/),
+    });
+    for (const rest of [replay, lenient])
+      expect(judged({ rest, events: [sent, partition, lost] })).toMatchObject({
+        verdict: "holds",
+        warnings: [],
+      });
   });
 
   it("may hit the only operation of a replay, if the program answers afterwards", () => {

@@ -111,7 +111,9 @@ describe("a check", () => {
     const answers = [...adds.slice(1).map(() => failed(false)), ok({ result: [] })];
     expect(resultOf(calls("set-full", adds), answers)).toMatchObject({
       verdict: "unknown",
-      found: expect.stringMatching(/^No add succeeded in 4 attempts, .* The last error was: It is down\.$/),
+      found: expect.stringMatching(
+        /^No add succeeded in 4 attempts, .* The last error was: It is down\. No element /,
+      ),
     });
   });
 

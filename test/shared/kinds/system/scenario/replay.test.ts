@@ -99,11 +99,13 @@ it("keeps a wait for each loss that lost an answer in the failed run", () => {
   expect(kept.faults.map(({ awaitLoss = kept.awaitLoss }) => awaitLoss)).toEqual([10_000, 10_000, 0, 10_000]);
 });
 
+const pause = "planned: { faults: [{ at: 0ms, do: { pause: C } }, { at: 1s, do: { resume: C } }] }";
+
 it.each([
-  [failed(true), [expect.stringContaining("None of the replayed writes succeeded")]],
+  [failed(true), [expect.stringContaining("Each replayed write failed during a fault")]],
   [ok(), []],
 ])("a pass warns if only the lab's retries have written: %#", (answer, warnings) => {
-  const scenario = scenarioOf(load());
+  const scenario = scenarioOf(`${load()}\n${pause}`);
   const world = new ScriptedWorld(scenario);
   world.answers.set(1, answer);
   world.event("A", "role", { role: "master" });
