@@ -318,6 +318,8 @@ export interface DriverLab {
   readonly node: string;
   readonly nodes: readonly string[];
   readonly settings: Readonly<Record<string, string | number | boolean>>;
+  /** The cluster's password: `{password}` in the system file. */
+  readonly password: string;
   readonly client: string;
   /** The folder of `node`. */
   readonly dir: string;
@@ -3155,6 +3157,7 @@ export type System = {
       self?: string | undefined;
     }
   >;
+  login?: { variable: string; client: string } | undefined;
   programs: Record<
     string,
     {
@@ -3472,6 +3475,7 @@ export interface ProgramState {
 export interface SystemState extends Pick<ProgramState, "misbehaviours"> {
   /** By node. A node is absent until the cluster has its ports. */
   readonly nodes: Readonly<Record<string, Pick<SystemView, "role" | "addresses" | "folder">>>;
+  readonly logins: readonly SystemLogin[];
   /** The location of the user's own clients. Null: no fault reaches them. */
   readonly clientsAt: string | null;
 }
@@ -3512,6 +3516,13 @@ export interface Misbehaviour {
   readonly text: string;
   readonly isFatal: boolean;
   readonly count: number;
+}
+
+/** How a user logs in to the first node of a system that has a password. */
+export interface SystemLogin {
+  readonly node: string;
+  /** A line for the shell. It reads the password from a file that only the user can read. */
+  readonly command: string;
 }
 
 /** A kind of node that a new cluster can have. */

@@ -163,6 +163,8 @@ export interface NodeBackend extends LabBackend {
   readinessOf?(node: string): Promise<true | string>;
   /** For real servers: the ports of the node, by their names. */
   portsOf?(node: string): Readonly<Record<string, { readonly listen: number; readonly advertise: number }>>;
+  /** For real servers: the cluster's password. */
+  readonly password?: string | undefined;
   /** What the node has printed on stderr in a run, if the backend keeps that. It stays after `close`. */
   stderrOf?(node: string): string;
   /** Rejects with LabError. */

@@ -62,15 +62,19 @@ async function opened(lab: LabProcess, opening: Opening): Promise<Reply> {
   }
 }
 
-function systemOf(lab: LabProcess, { nodes, ports, actions }: Ready): System {
+function systemOf(lab: LabProcess, { nodes, ports, password, actions }: Ready): System {
   const ask = async (request: Request) => resultOf(await lab.ask(request));
   const faults = actions.map((name) => [
     name.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase()),
     async (value: unknown = {}) => void (await ask({ kind: "act", name, value })),
   ]);
-  const own: Pick<System, "nodes" | "address" | "call" | "wait" | "waitFor" | "verify" | "close"> &
+  const own: Pick<
+    System,
+    "nodes" | "password" | "address" | "call" | "wait" | "waitFor" | "verify" | "close"
+  > &
     AsyncDisposable = {
     nodes,
+    password,
     address: (node, port) => addressIn(ports, node, port),
     call: async (node, kind, { client, ...argument } = {}) =>
       (await ask({ kind: "call", node, client, request: { ...argument, kind } })) as Answer,

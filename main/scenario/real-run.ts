@@ -45,6 +45,7 @@ export interface StepSource {
     scenario: Scenario,
     give: (input: RunInput & { readonly kind: "next-step" | "no-more-steps" }) => void,
     ports: ServerPorts,
+    password: string,
   ): void;
   /** The step with this number, from 1, has ended. `answer` is that of its last action, if that is a request. */
   played(number: number, answer: CallAnswer | undefined): void;
@@ -269,6 +270,7 @@ class Player {
         this.#options.scenario,
         (input) => this.#feed(input),
         this.#world.ports,
+        this.#world.password,
       );
       await this.#over.promise;
     } finally {

@@ -136,6 +136,10 @@ export class RealWorld {
     return Object.fromEntries(this.#nodes().map(({ id }) => [id, backend.portsOf?.(id) ?? {}]));
   }
 
+  get password(): string {
+    return this.#cluster.backend.password ?? "";
+  }
+
   get starting(): string[] {
     return this.#nodes().flatMap(({ id, status }) => (status === "starting" ? id : []));
   }

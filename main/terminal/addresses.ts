@@ -16,5 +16,9 @@ export function describeAddresses({ system }: LabState): string[] {
     system.clientsAt === null
       ? "No partition affects your client, unless --clients-at places it at a node."
       : `It is located at ${system.clientsAt}.`;
-  return [`Your own client can use these addresses. ${location}`, ...aligned([["node", ...ports], ...rows])];
+  return [
+    `Your own client can use these addresses. ${location}`,
+    ...aligned([["node", ...ports], ...rows]),
+    ...system.logins.map(({ node, command }) => `To log in to ${node}: ${command}`),
+  ];
 }

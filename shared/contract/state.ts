@@ -1,6 +1,6 @@
 /** The parts of the state of the lab, as a window sees them. `LabState` in ./contract.ts puts them together. */
 import { z } from "zod";
-import type { SystemView } from "./system-view.ts";
+import type { SystemLogin, SystemView } from "./system-view.ts";
 import type { SystemInfo } from "../node/system-file.ts";
 import type { AlgorithmInfo } from "../node/algorithm-info.ts";
 import { codeFileEnding } from "../text/code-file.ts";
@@ -206,6 +206,7 @@ export interface SystemDescription extends Pick<KindInfo, "missing"> {
 export interface SystemState extends Pick<ProgramState, "misbehaviours"> {
   /** By node. A node is absent until the cluster has its ports. */
   readonly nodes: Readonly<Record<string, Pick<SystemView, "role" | "addresses" | "folder">>>;
+  readonly logins: readonly SystemLogin[];
   /** The location of the user's own clients. Null: no fault reaches them. */
   readonly clientsAt: string | null;
 }

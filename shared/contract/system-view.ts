@@ -29,3 +29,10 @@ export interface SystemView {
   /** Those of the whole cluster, in the order of their first cases. */
   readonly misbehaviours: readonly Misbehaviour[];
 }
+
+/** How a user logs in to the first node of a system that has a password. */
+export interface SystemLogin {
+  readonly node: string;
+  /** A line for the shell. It reads the password from a file that only the user can read. */
+  readonly command: string;
+}

@@ -162,6 +162,16 @@ const includeSchema = z.strictObject({
     .describe('Its settings. "{settings.NAME}" passes on a setting of this file.'),
 });
 
+const loginSchema = z.strictObject({
+  variable: z
+    .string()
+    .regex(/^[A-Za-z_]\w*$/u, "must be the name of a variable, such as PGPASSWORD")
+    .describe("The environment variable that gets {password}, also in a file that includes this one."),
+  client: z
+    .string()
+    .describe("The command line of a client that reads the variable. The lab shows it, and does not run it."),
+});
+
 export const systemSchema = z.strictObject({
   format: z.literal(1).default(1),
   name: z.string().min(1).max(100),
@@ -183,6 +193,7 @@ export const systemSchema = z.strictObject({
     .record(name, listSchema)
     .default({})
     .describe("Placeholders that expand to a list with one item for each node."),
+  login: loginSchema.optional().describe("How clients log in to a server that requires {password}."),
   programs: z
     .record(z.string(), programSchema)
     .default({})

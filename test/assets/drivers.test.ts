@@ -104,7 +104,9 @@ it.each([
   [[":1\r\n", "-ERR WAIT cannot be used with replica instances.\r\n"], "unknown"],
 ])("Redis answers a write and its WAIT with %j: %s", async (answers, outcome) => {
   const dial = async (_node: string, port: string) =>
-    port === "sentinel" ? scripted("*2\r\n+host\r\n+1\r\n") : scripted("*1\r\n+master\r\n", ...answers);
+    port === "sentinel"
+      ? scripted("+OK\r\n", "*2\r\n+host\r\n+1\r\n")
+      : scripted("+OK\r\n", "*1\r\n+master\r\n", ...answers);
   expect(await outcomeOf("redis-sentinel", add, { dial, settings: { wait: 1 } })).toBe(outcome);
 });
 

@@ -91,6 +91,7 @@ for (const lesson of lessons) {
         const psql = (statement: string) =>
           execFileSync("psql", ["-XAt", "-h127.0.0.1", `-p${port}`, "-Ulab", "postgres", "-c", statement], {
             encoding: "utf8",
+            env: { ...process.env, PGPASSWORD: cluster.backend.password },
           }).trim();
         psql("alter system set synchronous_standby_names = 'absent'");
         psql("select pg_reload_conf()");

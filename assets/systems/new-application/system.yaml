@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../system.schema.json
 name: tiny
 about: Two instances of a booking service in front of PostgreSQL.
+# The lab gives each command the password of the database in PGPASSWORD.
 include:
   db: { system: postgres, nodes: [db] }
 nodes: [app-1, app-2]

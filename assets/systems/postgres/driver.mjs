@@ -1,4 +1,5 @@
 /** The driver of PostgreSQL. A client talks to its own node, so a standby refuses its writes. */
+import { createHmac, hash, pbkdf2Sync, randomUUID } from "node:crypto";
 
 /**
  * A standby sends its first status a moment after it has begun to stream. Until then it cannot confirm a synchronous
@@ -52,9 +53,12 @@ const rejections = /^(0A|22|23|25|42|54|55|40001|40P01)/;
 async function sql(lab, statement, node = lab.node) {
   const socket = await lab.dial(node, "sql").catch((error) => Promise.reject(lab.refused(error.message)));
   socket.write(frame("", "\0\x03\0\0user\0lab\0database\0postgres\0\0"));
+  const logIn = scram(lab.password);
   let isSent = false;
   let result = null;
   for await (const { type, body } of messagesOf(socket)) {
+    const response = type === "R" && logIn(body);
+    if (response) socket.write(response);
     if (type === "D") result = body.toString("utf8", 6) || null;
     if (type === "E") {
       const { V: severity, C: code, M: message } = fieldsOf(body);
@@ -69,6 +73,29 @@ async function sql(lab, statement, node = lab.node) {
     isSent ||= type === "Z";
   }
   throw new Error(`${node} has closed the connection.`);
+}
+
+/** By salt. Deriving a key takes milliseconds, and each statement has a connection of its own. */
+const keys = {};
+const hmac = (key, text) => createHmac("sha256", key).update(text).digest();
+
+/** Logs in with SCRAM-SHA-256 (RFC 7677): returns the response to an authentication message, if it needs one. */
+function scram(password) {
+  const first = `n=,r=${randomUUID()}`;
+  return (body) => {
+    const [step, challenge] = [body.readInt32BE(0), body.toString("utf8", 4)];
+    if (step === 10)
+      return frame("p", `SCRAM-SHA-256\0\0\0\0${String.fromCodePoint(3 + first.length)}n,,${first}`);
+    if (step !== 11) return null;
+    const [nonce, salt, rounds] = challenge.split(",").map((field) => field.slice(2));
+    keys[salt] ??= hmac(
+      pbkdf2Sync(password, Buffer.from(salt, "base64"), Number(rounds), 32, "sha256"),
+      "Client Key",
+    );
+    const last = `c=biws,r=${nonce}`;
+    const signature = hmac(hash("sha256", keys[salt], "buffer"), `${first},${challenge},${last}`);
+    return frame("p", `${last},p=${keys[salt].map((byte, at) => byte ^ signature[at]).toString("base64")}`);
+  };
 }
 
 /** The fields of an error or a notice, by their letters. */

@@ -11,6 +11,10 @@ settings:
 ports:
   sql: { between-nodes: tcp, decode: postgres, setting: the port in --dbname }
 
+login:
+  variable: PGPASSWORD
+  client: psql -h 127.0.0.1 -p {sql.advertise.port} -U lab -d postgres
+
 # Debian, Red Hat and Homebrew keep these programs off the PATH.
 programs:
   initdb: &postgresql
@@ -28,7 +32,15 @@ root: false
 
 setup:
   - only: [first]
-    run: [initdb, "--pgdata={dir}/data", --username=lab, --auth=trust, --locale=C, --encoding=UTF8, --no-sync]
+    run:
+      - initdb
+      - --pgdata={dir}/data
+      - --username=lab
+      - --pwfile={dir}/password
+      - --auth=scram-sha-256
+      - --locale=C
+      - --encoding=UTF8
+      - --no-sync
   - only: [first]
     run: [postgres, --single, -D, "{dir}/data", postgres]
     stdin: |
@@ -46,6 +58,7 @@ setup:
       - --no-sync
 
 files:
+  - { path: password, text: "{password}", only: [first], before-setup: true }
   - path: postgresql.conf
     text: |
       listen_addresses = '127.0.0.1'

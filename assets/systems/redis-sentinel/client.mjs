@@ -52,5 +52,9 @@ export async function connect(lab, node, port) {
     return reply();
   }
 
+  await send("AUTH", lab.password).catch((error) => {
+    socket.destroy();
+    throw error;
+  });
   return { send, close: () => socket.destroy() };
 }

@@ -14,9 +14,11 @@ settings:
     default: 3000
     about: The milliseconds without an answer after which a sentinel misses the master.
 
+# A sentinel logs in again and again while it misses a node.
 ports:
-  redis: { between-nodes: tcp, decode: resp, setting: replica-announce-port }
-  sentinel: { between-nodes: tcp, decode: resp, setting: sentinel announce-port }
+  redis:
+    { between-nodes: tcp, decode: resp, heartbeats: &auth ^(OK for )?AUTH$, setting: replica-announce-port }
+  sentinel: { between-nodes: tcp, decode: resp, heartbeats: *auth, setting: sentinel announce-port }
 
 lists:
   # Without this, a sentinel may need 10 s to learn of the replicas.
@@ -24,6 +26,10 @@ lists:
     each: sentinel known-replica main 127.0.0.1 {redis.advertise.port}
     join: "\n"
     except: [first]
+
+login:
+  variable: REDISCLI_AUTH
+  client: redis-cli -p {redis.advertise.port}
 
 programs:
   redis-server:
@@ -35,6 +41,8 @@ files:
     text: |
       bind 127.0.0.1
       port {redis.listen.port}
+      requirepass {password}
+      masterauth {password}
       replica-announce-ip 127.0.0.1
       replica-announce-port {redis.advertise.port}
       dir "{dir}"
@@ -53,10 +61,12 @@ files:
     text: |
       bind 127.0.0.1
       port {sentinel.listen.port}
+      requirepass {password}
       sentinel announce-ip 127.0.0.1
       sentinel announce-port {sentinel.advertise.port}
       dir "{dir}"
       sentinel monitor main 127.0.0.1 {first.redis.advertise.port} {majority}
+      sentinel auth-pass main {password}
       sentinel down-after-milliseconds main {settings.down-after}
       sentinel failover-timeout main 3000
       {replicas}

@@ -5,6 +5,10 @@ nodes: [redis]
 ports:
   redis: { between-nodes: tcp, decode: resp }
 
+login:
+  variable: REDISCLI_AUTH
+  client: redis-cli -p {redis.advertise.port}
+
 programs:
   redis-server:
     install: { debian: sudo apt install redis-server, macos: brew install redis }
@@ -14,6 +18,8 @@ files:
     text: |
       bind 127.0.0.1
       port {redis.listen.port}
+      requirepass {password}
+      masterauth {password}
       dir "{dir}"
       save ""
       appendonly yes

@@ -63,6 +63,7 @@ export interface Ready {
   readonly nodes: readonly string[];
   /** By node and name, the ports that the servers bind. */
   readonly ports: Readonly<Record<string, Readonly<Record<string, { readonly listen: number }>>>>;
+  readonly password: string;
   /** The names of the actions that become methods. */
   readonly actions: readonly string[];
 }

@@ -88,10 +88,10 @@ export class Script implements StepSource {
     return this.#run === undefined ? 0 : Math.round(awakeNow() - this.#run.readyAt);
   }
 
-  ready(scenario: Scenario, give: Give, ports: Ready["ports"]): void {
+  ready(scenario: Scenario, give: Give, ports: Ready["ports"], password: string): void {
     this.#run = { scenario, give, readyAt: awakeNow() };
     const { nodes } = scenario.cluster;
-    this.#send({ kind: "reply", id: 0, result: { nodes, ports, actions: testActionNames } });
+    this.#send({ kind: "reply", id: 0, result: { nodes, ports, password, actions: testActionNames } });
   }
 
   played(number: number, answer: CallAnswer | undefined): void {

@@ -83,6 +83,8 @@ export interface ScenarioOptions extends RunOptions {
 /** A running system. If a step cannot be carried out, the run ends, and its method rejects with a VerdictError. */
 export interface System extends FaultMethods, AsyncDisposable {
   readonly nodes: readonly string[];
+  /** The cluster's password, which the shipped Redis and PostgreSQL require. */
+  readonly password: string;
   /** The server's own address, for seeding or inspecting data. No link fault reaches it, and nothing is recorded. */
   address(node: string, port: string): { readonly host: string; readonly port: number };
   /** One operation of a client at this node. It is a part of the history. An operation that fails does not throw. */

@@ -9,7 +9,7 @@ import styles from "./system.module.css";
 
 /** Only an advertised address leads through the lab's links. */
 export function OwnClient(props: { readonly system: SystemState; readonly isFolded: boolean }) {
-  const { nodes, clientsAt } = props.system;
+  const { nodes, logins, clientsAt } = props.system;
   const Part = props.isFolded ? Fold : Section;
   const names = Object.keys(nodes);
   const all = Object.values(nodes).flatMap(({ addresses }) => Object.entries(addresses));
@@ -26,6 +26,12 @@ export function OwnClient(props: { readonly system: SystemState; readonly isFold
       }),
   );
   if (rows.length === 0) return null;
+  const loginRows = logins.map(({ node, command }) => ({
+    name: `${node} login`,
+    what: `the command that logs in to ${node}`,
+    text: command,
+    cut: "end" as const,
+  }));
   const hint =
     clientsAt === null
       ? "Partitions do not affect it."
@@ -33,7 +39,7 @@ export function OwnClient(props: { readonly system: SystemState; readonly isFold
   return (
     <Part title="Your own client">
       <div className={styles["stack"]}>
-        <CopiedList rows={rows} />
+        <CopiedList rows={[...rows, ...loginRows]} />
         <SelectField
           label="Its location"
           hint={hint}

@@ -20,7 +20,16 @@ export const filled = (text: string, valueOf: (name: string) => string): string 
     name === undefined ? `{${escaped!}}` : valueOf(name),
   );
 
-export const plainNames = ["node", "index", "count", "majority", "dir", "here", "lightcone.node"] as const;
+export const plainNames = [
+  "node",
+  "index",
+  "count",
+  "majority",
+  "dir",
+  "here",
+  "password",
+  "lightcone.node",
+] as const;
 const portForms = ["listen", "advertise", "listen.port", "advertise.port"];
 
 /** `of` is the node that the placeholder names, or "first". Without it, it is about the node whose text this is. */
@@ -52,7 +61,7 @@ export function meaningOf(system: System, placeholder: string): Meaning | null {
   return isOffered ? { kind: "included", name, inner: inner! } : null;
 }
 
-const offered = new Set(["node", "index", "count", "majority"]);
+const offered = new Set(["node", "index", "count", "majority", "password"]);
 
 /** An included system, with the names that its nodes have here. */
 function includedAs({ included = {} }: System, name: string): System | undefined {

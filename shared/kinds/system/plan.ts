@@ -1,6 +1,7 @@
 /** The plan of one node: the files and commands of a system file that apply to it, with all placeholders filled in. */
 import { badInput, type LabError } from "../../contract/errors.ts";
 import { listed } from "../../text/listed.ts";
+import { loginVariablesOf } from "./cluster-password.ts";
 import { filled, type Meaning, meaningOf } from "./placeholders.ts";
 import { portsToldTo } from "./process-roles.ts";
 import type { Placed, System, SystemCommand, SystemSettings } from "../../node/system-file.ts";
@@ -21,6 +22,8 @@ export interface PlanSetup {
   readonly runtime: string;
   /** As `settingsOf` returns them. */
   readonly settings: SystemSettings;
+  /** The cluster's: `{password}`. A plan that starts nothing keeps the placeholder. */
+  readonly password?: string;
 }
 
 export interface PlannedCommand {
@@ -94,6 +97,10 @@ export function planOf(system: System, setup: PlanSetup): NodePlan {
   };
 }
 
+/** A text of the system file with the placeholders of one node. */
+export const textFor = (system: System, setup: PlanSetup, text: string): string =>
+  new Planner(system, setup).text(text);
+
 const isFullPath = (path: string) => /^([/\\]|[A-Za-z]:)/u.test(path);
 
 /** The path of a file, counted from the node's folder. Null when it is not inside. */
@@ -106,11 +113,11 @@ export const withoutDir = (path: string): string => path.replace(/^\{dir\}[/\\]/
 
 class Planner {
   readonly #system: System;
-  readonly #setup: PlanSetup;
+  readonly #setup: Required<PlanSetup>;
 
   constructor(system: System, setup: PlanSetup) {
     this.#system = system;
-    this.#setup = setup;
+    this.#setup = { password: "{password}", ...setup };
   }
 
   /** The node that a name in the file stands for. */
@@ -147,7 +154,7 @@ class Planner {
   }
 
   #value(meaning: Meaning, about: string): string {
-    const { nodes, ports, settings, folder, home, runtime } = this.#setup;
+    const { nodes, ports, settings, folder, home, runtime, password } = this.#setup;
     if (meaning.kind === "included") {
       const part = this.#system.included![meaning.name]!;
       const inner = new Planner(part.system, { ...this.#setup, nodes: part.nodes, node: part.nodes[0]! });
@@ -169,6 +176,7 @@ class Planner {
       majority: Math.floor(nodes.length / 2) + 1,
       dir: folder,
       here: home,
+      password,
       "lightcone.node": runtime,
     };
     return String(values[meaning.name]);
@@ -191,7 +199,7 @@ class Planner {
   }
 
   command({ run, env, cwd }: SystemCommand): PlannedCommand {
-    const { node: self, folder, home, runtime } = this.#setup;
+    const { node: self, folder, home, runtime, password } = this.#setup;
     const [program = "", ...args] = run.flatMap((item) => {
       if (typeof item === "string") return this.text(item);
       if (this.own([item]).length === 0) return [];
@@ -203,7 +211,7 @@ class Planner {
     const asNode = [program, ...args].includes(runtime) && { ELECTRON_RUN_AS_NODE: "1" };
     return {
       run: [/[/\\]/u.test(program) ? fullPath(program, home) : program, ...args],
-      env: { ...asNode, ...Object.fromEntries(variables) },
+      env: { ...asNode, ...loginVariablesOf(this.#system, password), ...Object.fromEntries(variables) },
       cwd: cwd === undefined ? folder : fullPath(this.text(cwd), folder),
     };
   }

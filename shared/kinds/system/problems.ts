@@ -23,6 +23,7 @@ export const problemsOf = (system: System): SystemProblem[] =>
     repetitions,
     placeholders,
     commands,
+    passwords,
     files,
     ports,
     expressions,
@@ -141,7 +142,7 @@ function* repetitions(system: System): Problems {
 }
 
 function* placeholders(system: System): Problems {
-  for (const [path, text] of textsIn(system)) {
+  for (const [path, text] of [...textsIn(system), ...clientOf(system)]) {
     for (const name of placeholdersIn(text)) {
       const [meaning, excerpt] = [meaningOf(system, name), `{${name}}`];
       if (meaning === null)
@@ -154,6 +155,27 @@ function* placeholders(system: System): Problems {
         yield { path, excerpt, message: `a placeholder has no $: write {${name}} instead of ${excerpt}` };
     }
   }
+}
+
+const clientOf = ({ login }: System): Found<string>[] => (login ? [[["login", "client"], login.client]] : []);
+
+function* passwords(system: System): Problems {
+  const isPassword = (name: string): boolean => {
+    const meaning = meaningOf(system, name);
+    const own = meaning?.kind === "included" ? meaning.inner : meaning;
+    return own?.kind === "plain" && own.name === "password";
+  };
+  const hasPassword = (name: string): boolean => {
+    if (meaningOf(system, name)?.kind !== "list") return isPassword(name);
+    const { each, self = "" } = system.lists[name]!;
+    return placeholdersIn(`${each} ${self}`).some(isPassword);
+  };
+  for (const [path, word] of [...commandsIn(system).flatMap(wordsIn), ...clientOf(system)])
+    for (const name of placeholdersIn(word).filter(hasPassword))
+      yield {
+        path,
+        message: `{${name}} would show the password to other users in the process list: pass it under "env", or in one of the "files"`,
+      };
 }
 
 const shells = /(^|[/\\])(sh|bash|dash|zsh|ksh|cmd|pwsh|powershell)(\.exe)?$/u;

@@ -22,7 +22,7 @@ include: { db: { system: postgres, nodes: [db] }, cache: { system: redis, nodes:
 nodes: [app]
 setup:
   - run: ["{lightcone.node}", "{here}/conversations.js"]
-    env: { DATABASE_URL: "postgres://lab@{db.sql.advertise}/postgres", REDIS_URL: "redis://{cache.redis.advertise}" }
+    env: { DATABASE_URL: "postgres://lab@{db.sql.advertise}/postgres", REDIS_URL: "redis://:{password}@{cache.redis.advertise}" }
 processes:
   idle: { run: ["{lightcone.node}", -e, "setInterval(Date.now, 60000)"] }
 ready-within: 300s

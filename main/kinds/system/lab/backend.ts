@@ -17,7 +17,7 @@ import type { LoadedSystem, SystemInfo, SystemSettings } from "../../../../share
 import { infoOf, settingsOf } from "../../../../shared/kinds/system/settings.ts";
 import { servedAt } from "../../../../shared/kinds/system/traits.ts";
 import type { PortTable, SystemOperation } from "../../../../shared/kinds/system/types.ts";
-import type { PortAddresses, SystemView } from "../../../../shared/contract/system-view.ts";
+import type { PortAddresses, SystemLogin, SystemView } from "../../../../shared/contract/system-view.ts";
 import { listed } from "../../../../shared/text/listed.ts";
 import { messageOf } from "../../../../shared/text/phrases.ts";
 import type { Json } from "../../../../shared/events/event.ts";
@@ -80,6 +80,15 @@ export class SystemBackend implements NodeBackend, NodeStarter {
   /** In the order of their first cases. They stay when the cluster has ended. */
   get misbehaviours(): readonly Misbehaviour[] {
     return this.#host?.misbehaviours.all ?? [];
+  }
+
+  get password(): string | undefined {
+    return this.#host?.password;
+  }
+
+  /** Empty until the cluster has its ports. */
+  get logins(): readonly SystemLogin[] {
+    return this.#host?.logins ?? [];
   }
 
   get #network(): SystemNetwork | undefined {

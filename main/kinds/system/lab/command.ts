@@ -1,5 +1,6 @@
 /** A process of a node, or a command of its set-up, with its output. Servers log on either stream, so both count alike. */
 import { setTimeout as wait } from "node:timers/promises";
+import { withoutPassword } from "../../../../shared/kinds/system/cluster-password.ts";
 import { passwordHider } from "../../../../shared/kinds/system/passwords.ts";
 import { LogTail, plainLines } from "../../../../shared/text/log.ts";
 import { LineReader } from "../../../lab/hosting/line-reader.ts";
@@ -27,7 +28,7 @@ export class Command {
   readonly #readers: readonly LineReader[];
   readonly #tail = new LogTail();
 
-  constructor(name: string, cwd: string, spawned: Spawned, log: NodeLog) {
+  constructor(name: string, cwd: string, spawned: Spawned, log: NodeLog, password: string) {
     this.name = name;
     this.cwd = cwd;
     this.pid = spawned.pid;
@@ -35,7 +36,7 @@ export class Command {
     this.#readers = [spawned.stdout, spawned.stderr].map((stream) => {
       const hidePasswords = passwordHider();
       const take = (text: string) => {
-        const lines = hidePasswords(plainLines(text));
+        const lines = hidePasswords(withoutPassword(plainLines(text), password));
         this.#tail.add(lines);
         log.add(name, lines);
       };

@@ -1,9 +1,12 @@
 /** The parts that all nodes of one cluster of real servers share. They exist from the start of the first node. */
+import { randomBytes } from "node:crypto";
 import { dirname } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import type { SystemLogin } from "../../../../shared/contract/system-view.ts";
 import type { NodeId } from "../../../../shared/ids.ts";
+import { loginVariablesOf, withoutPassword } from "../../../../shared/kinds/system/cluster-password.ts";
 import { type Part, partsOf } from "../../../../shared/kinds/system/composition.ts";
-import { type NodePlan, planOf } from "../../../../shared/kinds/system/plan.ts";
+import { type NodePlan, planOf, type PlanSetup, textFor } from "../../../../shared/kinds/system/plan.ts";
 import { portsToldTo } from "../../../../shared/kinds/system/process-roles.ts";
 import type { LoadedSystem, SystemSettings } from "../../../../shared/node/system-file.ts";
 import type { PortTable } from "../../../../shared/kinds/system/types.ts";
@@ -18,6 +21,7 @@ import { startDriver } from "./driver/host.ts";
 import type { DriverHost, DriverSetup } from "./driver/types.ts";
 import { Launcher } from "./launcher.ts";
 import { driverOf } from "./load.ts";
+import { loginsOf } from "./logins.ts";
 import { openNetwork } from "./network/network.ts";
 import type { SystemNetwork, TrafficListener } from "./network/types.ts";
 import { NodeFolders } from "./node-folders.ts";
@@ -71,6 +75,8 @@ export class Host {
   readonly trace: SystemTrace;
   readonly misbehaviours: Misbehaviours;
   readonly workplace = new Workplace("system");
+  /** `{password}`. It is hexadecimal, so that it needs no quotes in a URL or a file. */
+  readonly password = randomBytes(16).toString("hex");
   readonly logs: ReadonlyMap<string, NodeLog>;
   /** The latest life of each node. */
   readonly lives = new Map<string, Hosted>();
@@ -92,7 +98,11 @@ export class Host {
     this.setup = setup;
     this.#parts = partsOf(loaded, setup.settings, nodes);
     const limits = { ...recordingLimits, ...setup.limits };
-    this.trace = new SystemTrace((events) => tellLab({ kind: "events", events }), isRun, limits);
+    this.trace = new SystemTrace(
+      (events) => tellLab({ kind: "events", events: withoutPassword(events, this.password) }),
+      isRun,
+      limits,
+    );
     // A warning would break off a run.
     const notify = (message: string) => void (isRun || tellLab({ kind: "warning", message }));
     this.misbehaviours = new Misbehaviours(this.trace, notify);
@@ -110,6 +120,14 @@ export class Host {
     return this.#workload?.driver.loaded;
   }
 
+  get logins(): SystemLogin[] {
+    if (this.opened === null) return [];
+    const { folders, network } = this.opened;
+    return loginsOf(this.#parts, folders.passwordFile, (node, text) =>
+      textFor(this.partOf(node).system, this.#planSetupOf(node, network.ports), text),
+    );
+  }
+
   /** Rejects when there are no ports or no folder. The next start then tries again. */
   open(): Promise<Opened> {
     return (this.#opening ??= this.#open().catch((error: unknown) => {
@@ -123,14 +141,18 @@ export class Host {
   }
 
   planOf(node: string, ports: PortTable = this.opened!.network.ports): NodePlan {
-    const { system, path, nodes, settings } = this.partOf(node);
+    return planOf(this.partOf(node).system, this.#planSetupOf(node, ports));
+  }
+
+  #planSetupOf(node: string, ports: PortTable): PlanSetup {
+    const { path, nodes, settings } = this.partOf(node);
     const { folders } = this.opened!;
     const place = {
       folder: folders.pathOf(node),
       home: dirname(path),
       runtime: nodeProgram(process.platform),
     };
-    return planOf(system, { node, nodes, ports, settings, ...place });
+    return { node, nodes, ports, settings, password: this.password, ...place };
   }
 
   /** Every node has numbers for all ports of its file. These are the ones that its processes may open. */
@@ -185,6 +207,7 @@ export class Host {
     const { nodes } = this.setup;
     const unprivileged = nodes.filter((node) => !this.partOf(node).system.root);
     const folders = new NodeFolders(this.workplace, unprivileged);
+    if (this.#parts.some(({ system }) => system.login !== undefined)) folders.writePassword(this.password);
     const launcher = new Launcher((node) => this.partOf(node), this.workplace, folders);
     const processes = () => {
       const table = processTable("new");
@@ -226,16 +249,19 @@ export class Host {
     { system, nodes, settings }: Part,
     { network, folders, launcher }: Tools,
   ): DriverSetup {
+    const { password } = this;
+    const env = loginVariablesOf(system, password);
     return {
       path,
       nodes,
       ports: network.ports,
       settings,
+      login: { password, env },
       timeoutMs: system.timeout,
       folderOf: (node) => folders.pathOf(node),
       portFrom: (from, to, port) => network.portFrom(from, to, port),
       run: (node, command, signal) =>
-        launcher.run(node, { run: command, env: {}, cwd: folders.pathOf(node) }, signal),
+        launcher.run(node, { run: command, env, cwd: folders.pathOf(node) }, signal),
       onFault: (kind, sentence) => {
         // At the first start, the nodes fail with that sentence.
         if (kind !== "driver-load" || nodes.some((node) => this.served.has(node)))

@@ -31,8 +31,10 @@ export class LiveSystem implements LabWorkload {
         ? []
         : [[id, { role: view.role, addresses: view.addresses, folder: view.folder }] as const];
     });
-    const { misbehaviours } = this.#backend;
-    return { system: { nodes: Object.fromEntries(nodes), clientsAt: this.#clientsAt, misbehaviours } };
+    const { misbehaviours, logins } = this.#backend;
+    return {
+      system: { nodes: Object.fromEntries(nodes), logins, clientsAt: this.#clientsAt, misbehaviours },
+    };
   }
 
   /** The load is for the application, and not for its database or its workers. */

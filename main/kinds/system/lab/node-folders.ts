@@ -34,6 +34,15 @@ export class NodeFolders {
     return this.#accountOf(node) !== null;
   }
 
+  /** No node has this name. */
+  get passwordFile(): string {
+    return join(this.#root, ".password");
+  }
+
+  writePassword(password: string): void {
+    writeFileSync(this.passwordFile, password, { mode: 0o600 });
+  }
+
   pathOf(node: string): string {
     return join(this.#root, node);
   }

@@ -12,6 +12,7 @@
 import { basename, resolve as resolvePath } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import type { NodeId } from "../../../../shared/ids.ts";
+import { withoutPassword } from "../../../../shared/kinds/system/cluster-password.ts";
 import type { Part } from "../../../../shared/kinds/system/composition.ts";
 import type {
   NodePlan,
@@ -245,7 +246,8 @@ export class Start {
     const signal = AbortSignal.any([this.#owner.signal, AbortSignal.timeout(this.#limitMs)]);
     const result = await this.#parts.launcher.run(this.#node, check, signal);
     const isPrinted = new RegExp(check.prints ?? "", "mu").test(result.stdout);
-    return (result.code === 0 && isPrinted) || say.checkFailed(programOf(check), result, check.prints);
+    if (result.code === 0 && isPrinted) return true;
+    return withoutPassword(say.checkFailed(programOf(check), result, check.prints), this.#host.password);
   }
 
   async #spawn(planned: PlannedProcess | PlannedSetup): Promise<Command> {
@@ -256,7 +258,7 @@ export class Start {
     log.begin(name, planned.run);
     const spawned = this.#parts.launcher.spawn(this.#node, planned);
     if (spawned instanceof Promise) throw new StartFailure("cannot-start", await spawned);
-    const command = new Command(name, planned.cwd, spawned, log);
+    const command = new Command(name, planned.cwd, spawned, log, this.#host.password);
     // A process keeps its input, because some servers end with it.
     if (!isProcess) spawned.stdin.end(planned.stdin ?? "");
     this.#owner.adopt(command, isProcess ? planned : null);

@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import { connect } from "node:net";
 import { join } from "node:path";
 
-const { NAME, MISTAKE, PORT, FIRST_PORT, REDIS_PORT, OTHER_DATA } = process.env;
+const { NAME, MISTAKE, PORT, FIRST_PORT, REDIS_PORT, REDISCLI_AUTH, OTHER_DATA } = process.env;
 const isSecond = NAME === "app-2";
 let orders = 0;
 let hasLostRedis = false;
@@ -13,17 +13,20 @@ let ordersSinceLoss = 0;
 
 const idleSockets = new Set();
 
-function connectToRedis() {
+async function connectToRedis() {
   const socket = connect(REDIS_PORT, "127.0.0.1");
   socket.on("end", () => socket.destroy(new Error("Redis has closed the connection")));
-  return socket.on("error", () => {
+  socket.on("error", () => {
     hasLostRedis = true;
     idleSockets.delete(socket);
   });
+  socket.write(`AUTH ${REDISCLI_AUTH}\r\n`);
+  await once(socket, "data");
+  return socket;
 }
 
 async function addInRedis(key, amount) {
-  const [socket = connectToRedis()] = idleSockets;
+  const [socket = await connectToRedis()] = idleSockets;
   idleSockets.delete(socket);
   socket.write(`*3\r\n$6\r\nINCRBY\r\n$${key.length}\r\n${key}\r\n$1\r\n${amount}\r\n`);
   const reply = String(await once(socket, "data"));

@@ -26,6 +26,13 @@ it.each([
     '4: only one of "bus" and "peer" has "between-nodes"',
   ],
   [adding("").replace("tcp }", "tcp, follows: { port: peer, by: 1 } }"), '4: "peer" follows a port itself'],
+  [running('[server, "--pass={password}"]'), "7: {password} would show the password to other users"],
+  [
+    `${running('[server, "{urls}"]')}lists: { urls: { each: "a:{password}@{peer.advertise}" } }`,
+    "7: {urls} would show the password to other users",
+  ],
+  [adding('login: { variable: P, client: "cli {password}" }'), "6: {password} would show the password"],
+  [adding('login: { variable: P, client: "cli {nod}" }'), "6: {nod} is not a placeholder"],
   [adding("operations: [put]"), '6: "operations" need a driver'],
   [adding("").replace("[A, B]", "[A, A]"), "2: the node A is listed twice"],
   [adding("").replace("[A, B]", "[first]"), '2: "first" cannot be the name of a node'],

@@ -41,6 +41,8 @@ export interface DriverLab {
   readonly node: string;
   readonly nodes: readonly string[];
   readonly settings: Readonly<Record<string, string | number | boolean>>;
+  /** The cluster's password: `{password}` in the system file. */
+  readonly password: string;
   readonly client: string;
   /** The folder of `node`. */
   readonly dir: string;

@@ -1,6 +1,7 @@
 /** One life of a driver's process, from the lab's side. Each call gets an outcome, whatever happens to the process. */
 import { type ChildProcess, fork } from "node:child_process";
 import type { Readable } from "node:stream";
+import { withoutPassword } from "../../../../../shared/kinds/system/cluster-password.ts";
 import type { SystemOutcome } from "../../../../../shared/kinds/system/types.ts";
 import { escapeLine } from "../../../../../shared/text/escape.ts";
 import { messageOf } from "../../../../../shared/text/phrases.ts";
@@ -56,7 +57,7 @@ export class DriverProcess {
       execArgv: [],
       // A history has Infinity, which JSON lacks.
       serialization: setup.isWorkload ? "advanced" : "json",
-      env: { ...process.env, ELECTRON_RUN_AS_NODE: "1" },
+      env: { ...process.env, ...setup.login?.env, ELECTRON_RUN_AS_NODE: "1" },
       stdio: ["ignore", "pipe", "pipe", "ipc", "pipe"],
       // A group of its own, so that the programs which the driver starts end with it.
       detached: process.platform !== "win32",
@@ -65,11 +66,11 @@ export class DriverProcess {
     child.on("error", (error) => this.#ended(error.message));
     // When the system is out of descriptors, there are no streams, and "error" follows.
     if (child.pid !== undefined) this.#follow(child);
-    const { path, nodes, ports, settings, busySecondsMax, isWorkload } = setup;
+    const { path, nodes, ports, settings, login, busySecondsMax, isWorkload } = setup;
     const folders = Object.fromEntries(nodes.map((node) => [node, setup.folderOf(node)]));
     this.#send({
       kind: "start",
-      start: { path, nodes, ports, settings, folders, busySecondsMax, isWorkload },
+      start: { path, nodes, ports, settings, login, folders, busySecondsMax, isWorkload },
     });
   }
 
@@ -105,7 +106,7 @@ export class DriverProcess {
     for (const stream of [child.stdout!, child.stderr!])
       void new LineReader(stream, 2_000, { onLines, onLongLine: onLines });
     const lastWords = new LineReader(child.stdio[lastWordsFd] as Readable, 10_000, {
-      onLines: (bytes) => (this.#lastWords ??= faultIn(bytes)),
+      onLines: (bytes) => (this.#lastWords ??= this.#hidden(faultIn(bytes))),
       onLongLine: () => undefined,
     });
     child.on("exit", (code, signal) => {
@@ -136,10 +137,10 @@ export class DriverProcess {
 
   #receive(message: FromDriver): void {
     if (this.#end !== null) return;
-    if (message.kind === "outcome") this.#settle(message.id, message.outcome);
+    if (message.kind === "outcome") this.#settle(message.id, this.#hidden(message.outcome));
     else if (message.kind === "question") void this.#answer(message.id, message.question);
     else if (message.kind === "cancel") this.#commands.get(message.id)?.abort();
-    else if (message.kind === "fault") this.#report(message);
+    else if (message.kind === "fault") this.#report(this.#hidden(message));
     else if (message.kind === "loaded") {
       this.hasLoaded = true;
       this.#onLoaded(null);
@@ -172,13 +173,18 @@ export class DriverProcess {
   /** What a driver prints is for its author, so it goes to the lab's terminal. */
   #print(text: Buffer | string): void {
     if (this.#printedLines > printedLinesMax) return;
-    for (const line of text.toString().split("\n", printedLinesMax + 1 - this.#printedLines)) {
+    for (const line of this.#hidden(text.toString()).split("\n", printedLinesMax + 1 - this.#printedLines)) {
       const isTooMuch = ++this.#printedLines > printedLinesMax;
       const noun = nounOf(this.#setup);
       tellNotice(
         isTooMuch ? `The ${noun} prints too much. The rest is left out.` : `${noun}: ${escapeLine(line)}`,
       );
     }
+  }
+
+  #hidden<Said>(said: Said): Said {
+    const { login } = this.#setup;
+    return login === undefined ? said : withoutPassword(said, login.password);
   }
 
   #send(message: ToDriver): void {

@@ -37,6 +37,7 @@ export function labOf(
     node: call.node,
     nodes,
     settings,
+    password: start.login?.password ?? "",
     client: call.client,
     dir: folders[call.node]!,
     signal,

@@ -9,7 +9,7 @@ export type ExportName = (typeof exportNames)[number];
 
 export interface Start extends Pick<
   DriverSetup,
-  "path" | "nodes" | "ports" | "settings" | "busySecondsMax" | "isWorkload"
+  "path" | "nodes" | "ports" | "settings" | "login" | "busySecondsMax" | "isWorkload"
 > {
   readonly folders: Readonly<Record<string, string>>;
 }

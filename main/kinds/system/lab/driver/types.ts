@@ -13,6 +13,8 @@ export interface DriverSetup {
   readonly nodes: readonly string[];
   readonly ports: PortTable;
   readonly settings: SystemSettings;
+  /** The cluster's password, and the variables that have it. Absent in a process that reaches no servers. */
+  readonly login?: { readonly password: string; readonly env: Readonly<Record<string, string>> } | undefined;
   /** The system file's `timeout`, which also limits `role`. */
   readonly timeoutMs?: number;
   /** For how long the driver may be busy without a pause. The default is 5. */

@@ -6,4 +6,5 @@ ports: { http: {} }
 processes:
   server:
     run: ["{lightcone.node}", "{here}/server.js"]
-    env: { REDIS_URL: "redis://{cache.redis.advertise}", PORT: "{http.listen.port}", NAME: "{node}" }
+    env:
+      { REDIS_URL: "redis://:{password}@{cache.redis.advertise}", PORT: "{http.listen.port}", NAME: "{node}" }

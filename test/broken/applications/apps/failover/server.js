@@ -4,7 +4,11 @@ import Redis from "ioredis";
 import { noteBug, share, stepSince } from "../notes.js";
 
 const sentinels = process.env.SENTINELS.split(",").map((port) => ({ host: "127.0.0.1", port: Number(port) }));
-const redis = new Redis({ name: "main", sentinels }).on("error", (error) => console.error(error.message));
+const password = process.env.REDISCLI_AUTH;
+const redis = new Redis({ name: "main", sentinels, password, sentinelPassword: password }).on(
+  "error",
+  (error) => console.error(error.message),
+);
 await redis.ping();
 const firstMaster = redis.stream.remotePort;
 const isAtFirstMaster = () => redis.stream.remotePort === firstMaster;

@@ -17,7 +17,7 @@ processes:
     env:
       {
         DATABASE_URL: "postgres://lab@{db.sql.advertise}/postgres",
-        REDIS_URL: "redis://{cache.redis.advertise}",
+        REDIS_URL: "redis://:{password}@{cache.redis.advertise}",
         PORT: "{http.listen.port}",
         NAME: "{node}",
       }
@@ -27,6 +27,6 @@ processes:
     env:
       {
         DATABASE_URL: "postgres://lab@{db.sql.advertise}/postgres",
-        REDIS_URL: "redis://{cache.redis.advertise}",
+        REDIS_URL: "redis://:{password}@{cache.redis.advertise}",
         NAME: "{node}",
       }

@@ -15,7 +15,7 @@ processes:
     env:
       {
         DATABASE_URL: "postgres://lab@{db.sql.advertise}/postgres",
-        REDIS_URL: "redis://{cache.redis.advertise}",
+        REDIS_URL: "redis://:{password}@{cache.redis.advertise}",
         PORT: "{http.listen.port}",
         NAME: "{node}",
       }

@@ -20,7 +20,7 @@ def note_bug(text, since):
         notes.write(json.dumps(step) + "\n")
 
 
-cache = redis.Redis(host="127.0.0.1", port=int(os.environ["REDIS_PORT"]))
+cache = redis.Redis(host="127.0.0.1", port=int(os.environ["REDIS_PORT"]), password=os.environ["REDISCLI_AUTH"])
 cache.connection_pool.connection_class = NotingConnection
 app = Flask(__name__)
 

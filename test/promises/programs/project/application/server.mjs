@@ -11,11 +11,18 @@ const commands = {
   "/length": ["LLEN", "jobs"],
 };
 
+const encoded = (words) =>
+  `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join("")}`;
+
 async function ask(words) {
   const socket = connect(Number(redisPort), "127.0.0.1");
-  socket.write(`*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join("")}`);
+  socket.write(encoded(["AUTH", process.env.REDIS_PASSWORD]));
   const line = await new Promise((resolve, reject) => {
-    createInterface({ input: socket }).once("line", resolve).on("error", reject);
+    const lines = createInterface({ input: socket }).on("error", reject);
+    lines.once("line", () => {
+      socket.write(encoded(words));
+      lines.once("line", resolve);
+    });
     socket.once("close", () => reject(new Error("Redis has closed the connection.")));
   }).finally(() => socket.destroy());
   if (!line.startsWith(":")) throw new Error(line);

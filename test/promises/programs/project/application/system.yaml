@@ -16,6 +16,7 @@ processes:
         "{db.redis.advertise.port}",
         "{settings.retry}",
       ]
+    env: { REDIS_PASSWORD: "{password}" }
 # A lost answer ends its connection at once, so only a busy machine needs this time.
 timeout: 30s
 ready-within: 60s

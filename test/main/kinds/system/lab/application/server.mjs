@@ -7,6 +7,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
+import { loginWith } from "../../../../../../assets/systems/new-application/postgres.mjs";
 
 const [database, addresses, port] = process.argv.slice(2);
 const timeoutMs = 2_000;
@@ -22,7 +23,7 @@ async function talk(address, requests, isWhole) {
     for (const request of requests) {
       answer = "";
       socket.write(request, "latin1");
-      while (!isWhole(answer)) await once(socket, "data", { signal });
+      while (!isWhole(answer, socket)) await once(socket, "data", { signal });
     }
     return answer;
   } finally {
@@ -41,7 +42,14 @@ async function sql(...statements) {
     frame("", "\0\x03\0\0user\0lab\0database\0postgres\0\0"),
     ...statements.map((each) => frame("Q", `${each}\0`)),
   ];
-  return talk(addresses, requests, (answer) => {
+  const logIn = loginWith(process.env.PGPASSWORD);
+  let answered = 0;
+  return talk(addresses, requests, (answer, socket) => {
+    // Each of the two challenges of a login comes alone.
+    if (answer.startsWith("R", answered) && answer.charCodeAt(answered + 8) < 12) {
+      logIn(Buffer.from(answer.slice(answered + 5), "latin1"), socket);
+      answered = answer.length;
+    }
     if (/VERROR|VFATAL/u.test(answer)) throw new Error(answer);
     return answer.at(-6) === "Z" && answer.at(-2) === "\x05";
   });
@@ -51,12 +59,13 @@ const command = (all) => `*${all.length}\r\n${all.map((word) => `$${word.length}
 const endsLine = (answer) => answer.endsWith("\r\n");
 
 async function redis(...words) {
+  const logIn = command(["AUTH", process.env.REDISCLI_AUTH]);
   const found = await talk(
     addresses.split(",")[0],
-    [command(["SENTINEL", "get-master-addr-by-name", "main"])],
+    [logIn, command(["SENTINEL", "get-master-addr-by-name", "main"])],
     endsLine,
   );
-  const answer = await talk(`:${found.split("\r\n")[4]}`, [command(words)], endsLine);
+  const answer = await talk(`:${found.split("\r\n")[4]}`, [logIn, command(words)], endsLine);
   if (answer.startsWith("-")) throw new Error(answer);
   return answer;
 }
