@@ -5,7 +5,13 @@ import { missingPrograms, sentenceOfMissing } from "../main/kinds/system/lab/pro
 import type { ShippedSystem } from "../shared/kinds/system/kind.ts";
 import { skipped } from "./skipped.ts";
 
-const versionFlags = { python3: "--version", go: "version", serf: "version", micromamba: "--version" };
+const versionFlags = {
+  python3: "--version",
+  go: "version",
+  serf: "version",
+  micromamba: "--version",
+  lsof: "-v",
+};
 
 export const isMissing = (program: keyof typeof versionFlags): boolean =>
   skipped(

@@ -18,6 +18,7 @@ import type { Lab } from "../lab/lab.ts";
 import { openFiles } from "../sessions/open-files.ts";
 import { print } from "../terminal/print.ts";
 import type { WebHost } from "../web/host.ts";
+import { launchAddress } from "../web/launch.ts";
 import { addressShowing, announcedLab } from "../web/running.ts";
 import { serveLab } from "../web/serve.ts";
 import { appId } from "./app-id.ts";
@@ -235,7 +236,7 @@ async function offerRunningLab(address: string, files: readonly string[]): Promi
     const { sessions, problems } = await openFiles((...call) => lab.call(...call), files);
     lab.close();
     await reportUnopened(problems);
-    await shell.openExternal(addressShowing(address, sessions));
+    await shell.openExternal(launchAddress(addressShowing(address, sessions)));
   }
   app.exit(0);
 }

@@ -2,6 +2,7 @@
 import { setImmediate } from "node:timers/promises";
 import { type BrowserWindow, ipcMain, shell } from "electron";
 import { messageOf } from "../../shared/text/phrases.ts";
+import { launchAddress } from "../web/launch.ts";
 import { channels } from "./channels.ts";
 import type { Ending } from "./ending.ts";
 import { reportFailure } from "./failure.ts";
@@ -61,7 +62,9 @@ export function showPage(window: BrowserWindow, ways: PageWays): void {
     if (choice === "Quit") ending.end(1);
     else if (choice === "Try again") load();
     else
-      await shell.openExternal(url!).catch((error: unknown) => ask(`No browser opened: ${messageOf(error)}`));
+      await shell
+        .openExternal(launchAddress(url!))
+        .catch((error: unknown) => ask(`No browser opened: ${messageOf(error)}`));
   }
 
   function load(): void {

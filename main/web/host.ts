@@ -23,6 +23,8 @@ import { answerHalfClosed } from "../http/half-closed.ts";
 import { allowing } from "../http/methods.ts";
 import { OfferingMessage, takeUpgrades } from "../http/upgrades.ts";
 import { slot } from "./dev/slot.ts";
+import { LaunchCodes, launchPath } from "./launch.ts";
+import { addressShowing } from "./running.ts";
 import { bearerToken, isToken, objection, offeredToken, securityHeaders } from "./security.ts";
 import { serveSessionFile } from "./session-files.ts";
 
@@ -45,13 +47,16 @@ export interface WebHostOptions {
 }
 
 export interface WebHost {
-  /** The address to open in a browser: `http://127.0.0.1:PORT/#token=…`. */
+  /** The address to print: `http://127.0.0.1:PORT/#token=…`. A browser is started with its `launchAddress`. */
   readonly url: string;
   close(): Promise<void>;
 }
 
 /** Largest frame that a window may send: a value of the maximum size, with some reserve. */
 const frameBytesMax = 8 * 1024 * 1024;
+
+const launchRefusal =
+  'This address works only once, for a few minutes, and for the user who started the lab. Open the address that "lightcone lab" prints.';
 
 export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   const { lab, rendererDir, unreadBytesMax = 64 * 1024 * 1024 } = options;
@@ -72,6 +77,17 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   // Files are looked up at each request: a build while the lab is running removes files, which must not end the lab.
   const files = sirv(rendererDir, { dev: true, setHeaders: cacheAssets });
   const manual = sirv(join(rendererDir, "..", manualFolder), { dev: true });
+  const codes = new LaunchCodes(token);
+
+  async function launch(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const ids = await codes.redeem(request);
+    if (ids === null) return refuse(response, 403, launchRefusal);
+    const location = addressShowing(
+      `/#token=${token}`,
+      ids.map((id) => ({ id })),
+    );
+    response.writeHead(303, { Location: location, "Cache-Control": "no-store", "Content-Length": 0 }).end();
+  }
 
   server.on("request", (request: IncomingMessage, response: ServerResponse) => {
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
@@ -89,6 +105,7 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
       return refuse(response, 405, `Only ${methods.join(" and ")} here.`);
     }
     if (isSession) return void serveSessionFile(lab, path, request, response);
+    if (path === launchPath && request.method === "GET") return void launch(request, response);
     const isManual = path.startsWith(`/${manualFolder}/`);
     if (dev !== undefined && !isManual) return dev.serve(request, response);
     request.url = isManual ? path.slice(manualFolder.length + 1) : path;

@@ -278,7 +278,9 @@ describe("a packed application", () => {
       chmodSync(lightcone.folder, 0o777);
       writeFileSync(join(lightcone.folder, "xdg-open"), '#!/bin/sh\necho "$1" > opened', { mode: 0o755 });
       const printed = await lightcone.serve("lightcone lab --nodes 1", () =>
-        eventually(() => expect(readFileSync(join(lightcone.folder, "opened"), "utf8")).toContain("#token=")),
+        eventually(() =>
+          expect(readFileSync(join(lightcone.folder, "opened"), "utf8")).toContain("/launch?code="),
+        ),
       );
       expect(printed).toContain(`${failure} The same lab opens in the browser.`);
     });

@@ -36,6 +36,7 @@ import { isClosedToBrowsers } from "../../lab/processes/closed-ports.ts";
 import { type ListenAddress, listenAddresses, usualAddress, type WebHost } from "../../web/host.ts";
 import { onInterrupts } from "../../worker/interrupts.ts";
 import { print, progressBar, StatusLine, tell, tellError } from "../../terminal/print.ts";
+import { launchAddress } from "../../web/launch.ts";
 import { addressShowing, assertCanAnnounce, hasWindow, runningLab } from "../../web/running.ts";
 import { serveLab, usualPort } from "../../web/serve.ts";
 import { loadRate } from "../kind-commands.ts";
@@ -598,7 +599,7 @@ const tellNoBrowser = () => tell("No browser could be opened: open the lab's add
 async function openInBrowser(url: string): Promise<void> {
   try {
     const { default: open } = await import("open");
-    const child = await open(url);
+    const child = await open(launchAddress(url));
     child.on("exit", (code) => code !== 0 && tellNoBrowser());
   } catch {
     tellNoBrowser();

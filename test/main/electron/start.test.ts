@@ -17,6 +17,7 @@ import { launchBrowser } from "../../browser.ts";
 import { eventually } from "../../eventually.ts";
 import { type TestLab, testLab } from "../../shared/contract/test-lab.ts";
 import { temporaryDir } from "../lab/temporary.ts";
+import { launched } from "../web/launched.ts";
 import { makeRendererDir } from "../web/renderer-dir.ts";
 import * as electron from "./double/electron.ts";
 import { offered } from "./double/menu.ts";
@@ -349,7 +350,10 @@ describe("a start that fails says why in a dialog", () => {
     const onOpenLab = failing(new LabError("wrong_state", "Another lab is running."));
     const file = fileNamed("a.lightcone");
     await start({ dataDir, args: [file], onOpenLab, before: answering("Open in the browser") });
-    expect(electron.openedOutside).toEqual([`${other.url}&session=${encodeURIComponent(file)}`]);
+    expect(electron.openedOutside).toEqual([expect.not.stringContaining("token")]);
+    expect(await launched(electron.openedOutside[0]!)).toBe(
+      `${other.url}&session=${encodeURIComponent(file)}`,
+    );
     expect([app.exitCode, electron.hasWindow()]).toEqual([0, false]);
   });
 });
@@ -375,7 +379,8 @@ describe("a failure while it runs", () => {
     const reload = vi.spyOn(webContents, "reload").mockReturnValue();
     for (const reason of ["clean-exit", "crashed", "crashed", "oom"])
       webContents.emit("render-process-gone", {}, { reason });
-    await eventually(() => expect(electron.openedOutside).toEqual([expect.stringContaining("#token=")]));
+    await eventually(() => expect(electron.openedOutside).toEqual([expect.not.stringContaining("token")]));
+    expect(await launched(electron.openedOutside[0]!)).toContain("#token=");
     expect(messages()).toEqual([expect.stringMatching(/crashed 3 times in a row \(out of memory\)/)]);
     expect(reload).toHaveBeenCalledTimes(2);
   });

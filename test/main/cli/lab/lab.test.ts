@@ -19,6 +19,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vites
 import { eventually, isRunning } from "../../lab/running-lab.ts";
 import { sessionFileIn } from "../../sessions/session-file-in.ts";
 import { temporaryDir } from "../../lab/temporary.ts";
+import { launched } from "../../web/launched.ts";
 import { cliEntry } from "../../../entries.ts";
 import { inProcess } from "../../../command/in-process.ts";
 
@@ -367,7 +368,9 @@ describe.skipIf(skipped(process.platform !== "linux", "every other system can op
       await eventually(() => expect(opened()).toHaveLength(1));
       expect(lab.stdout).not.toContain("http:");
       writeFileSync(join(env.HOME, "go"), "");
-      await eventually(() => expect(lab.stdout.trimEnd().split("\n").at(-1)).toBe(opened()[0]));
+      const arrived = await launched(opened()[0]!);
+      await eventually(() => expect(lab.stdout.trimEnd().split("\n").at(-1)).toBe(arrived));
+      expect(opened()[0]).not.toContain(arrived.split("#token=")[1]);
       expect(lab.stdout).toContain("2 nodes are running.");
     });
 
@@ -377,7 +380,9 @@ describe.skipIf(skipped(process.platform !== "linux", "every other system can op
         ...env,
         ELECTRON_RUN_AS_NODE: "1",
       });
-      await eventually(() => expect(opened()).toEqual([lab.stdout.trimEnd().split("\n").at(-1)]));
+      await eventually(() => expect(opened()).toHaveLength(1));
+      const arrived = await launched(opened()[0]!);
+      await eventually(() => expect(lab.stdout.trimEnd().split("\n").at(-1)).toBe(arrived));
     });
   },
 );
