@@ -16,7 +16,6 @@ x-node: &node
 
 x-settings: &settings
   LIGHTCONE_SEED_NODE: node-1:8081,node-2:8081,node-3:8081
-  LIGHTCONE_EXISTING_CLUSTER: "true"
   LIGHTCONE_AUTO_CLEANUP: "true"
   LIGHTCONE_SECRET_FILE: /run/secrets/secret
   LIGHTCONE_TOKENS_FILE: /run/secrets/tokens

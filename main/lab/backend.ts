@@ -46,7 +46,7 @@ export interface NodeLaunch {
   readonly cluster: string;
   /** The secret with which the nodes authenticate each other. */
   readonly secret: string;
-  /** False until a node of the cluster has served in this lab. */
+  /** False until a node of the cluster has served, in this lab or in an earlier one. */
   readonly hasServed: boolean;
   /** The cluster serves one run of a scenario, which keeps all events in memory, and which a warning breaks off. */
   readonly isRun: boolean;

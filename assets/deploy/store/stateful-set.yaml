@@ -57,8 +57,6 @@ spec:
               value: "lightcone-0.lightcone.$(NAMESPACE).svc:8081,\
                 lightcone-1.lightcone.$(NAMESPACE).svc:8081,\
                 lightcone-2.lightcone.$(NAMESPACE).svc:8081"
-            # A pod on an empty volume must not begin a second cluster while names are late.
-            - { name: LIGHTCONE_EXISTING_CLUSTER, value: "true" }
             # A flush to a network volume can outlast the default election timeout. A request should outlast an election.
             - { name: LIGHTCONE_REPLICATION, value: '{"raft": {"electionTimeout": "1s"}}' }
             - { name: LIGHTCONE_REQUEST_TIMEOUT, value: 5s }

@@ -156,6 +156,7 @@ export class Supervisor implements NodeOwner {
     this.zones.latencyMs = zoneLatencyMs;
     this.#number = lastNumber;
     this.#removed = removed;
+    this.#hasServed = true;
     return this.#add(nodes, await reservePortsAgain(nodes.map(({ port }) => port)));
   }
 

@@ -1,8 +1,8 @@
 /**
  * The addresses that this node was given for other nodes, and whether a node answers there.
  *
- * A wrong port looks like a cluster that is not up yet: the node keeps trying, and after a while serves alone. So it
- * reports in one sentence at which address no node answers, and again when one does.
+ * A wrong port looks like a cluster that is not up yet: the node keeps trying. So it reports
+ * in one sentence at which address no node answers, and again when one does.
  */
 import type { Notice } from "../../terminal/notices.ts";
 

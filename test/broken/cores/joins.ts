@@ -119,4 +119,42 @@ export const joinCores: readonly BrokenCore[] = [
     breaks: "fresh-reads",
     within: 3,
   },
+  {
+    name: "seeds-of-seeds-ignored",
+    rule: "an empty node waits for the seeds of its seeds",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/rebalance/seed-reports.ts",
+        find: "reached.set(seed, report);",
+        put: "",
+      },
+    ],
+    scenario: "seed-of-a-seed-is-silent",
+    breaks: "outcome: ok",
+    within: 3,
+  },
+  {
+    name: "join-among-empty-nodes",
+    rule: "no join ends among empty nodes while a seed is silent",
+    edits: [
+      { file: "shared/kinds/store/replication/rebalance/driver.ts", find: " && !isAmongEmpty", put: "" },
+    ],
+    scenario: "joins-a-waiting-node",
+    breaks: "as: among themselves",
+    within: 3,
+  },
+  {
+    name: "empty-seeds-keep-their-names",
+    rule: "nodes that form a cluster with their empty seeds take new actor names",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/rebalance/bootstrap.ts",
+        find: "this.#renameAmongEmptyNodes(fx);",
+        put: "",
+      },
+    ],
+    scenario: "all-seeds-are-empty",
+    breaks: "as: together",
+    within: 3,
+  },
 ];

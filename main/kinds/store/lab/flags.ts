@@ -10,7 +10,7 @@ export function storeFlags(settings: StoreSettings, { peers, hasServed, zone }: 
   const { preset, quorum, virtualNodes, membership, replication, merges, requestTimeoutMs } = settings;
   return [
     ...peers.map(({ address }) => `--seed-node=${address}`),
-    ...(hasServed ? ["--existing-cluster"] : []),
+    ...(hasServed ? [] : ["--new-cluster"]),
     `--preset=${preset}`,
     `--n=${quorum.n}`,
     `--r=${quorum.r}`,

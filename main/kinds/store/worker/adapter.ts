@@ -47,7 +47,7 @@ async function open(options: StoreOptions, callbacks: NodeCallbacks): Promise<Ad
   const layout = storeLayout(asNodeId(options.nodeId), gossip ? seeds : [], modules);
   const bytesMax = dataBytesMax(heapBytesMax());
   const settings: StoreSettings = {
-    isClusterExisting: options.existingCluster,
+    clusterAge: options.existingCluster ? "existing" : options.newCluster ? "new" : undefined,
     gossip,
     virtualNodes: options.virtualNodes,
     zone: options.zone,

@@ -1,19 +1,17 @@
 /** The flags of `lightcone node` that only the store has. ./options checks their values. */
-import { Command, type Option } from "commander";
+import { Command, Option } from "commander";
 import { append, appendListed } from "../../../worker/options.ts";
 
 export const storeFlags = (): readonly Option[] =>
   new Command()
     .option(
       "--seed-node <host:port>",
-      "a node to join through; repeat it or separate by commas",
+      "a node to join through, for which an empty node waits; repeat it or separate by commas",
       appendListed,
       [],
     )
-    .option(
-      "--existing-cluster",
-      "on an empty disk, do not form a new cluster until all seeds have responded",
-    )
+    .option("--existing-cluster", "on an empty disk, always take a new actor name, even without seeds")
+    .addOption(new Option("--new-cluster", "the lab has just created all data directories").hideHelp())
     .option("--zone <name>", "this node's availability zone; the replicas of a key are spread over the zones")
     .option("--gossip [boolean]", "probe and gossip with other nodes; false runs alone", "true")
     .option("--preset <preset>", "timing of membership: lab, lan or classroom", "lan")

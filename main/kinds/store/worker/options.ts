@@ -53,6 +53,7 @@ const schema = nodeOptions
   .safeExtend({
     seeds: z.array(address("--seed-node", "localhost:8081")).default([]),
     existingCluster: z.boolean().default(false),
+    newCluster: z.boolean().default(false),
     zone: parsedBy(zoneTyped).optional(),
     autoCleanup: z.boolean().default(false),
     gossip: z.boolean().default(true),

@@ -29,6 +29,7 @@ import { Memory } from "../replication/memory.ts";
 import { MissedPurges } from "../replication/rebalance/missed-purges.ts";
 import { Rebalancer } from "../replication/rebalance/rebalancer.ts";
 import { Placements } from "../replication/rebalance/placements.ts";
+import { SeedReports } from "../replication/rebalance/seed-reports.ts";
 import { Seeds } from "../replication/rebalance/seeds.ts";
 import { Quarantine } from "../replication/rebalance/quarantine.ts";
 import { PurgeHistory } from "../replication/rebalance/purge-history.ts";
@@ -189,7 +190,8 @@ export class Parts {
       disk: (unique >>> 0).toString(36),
       isAlone: !config.gossip || (seeds.every((seed) => seed === address) && members.length === 0),
       seeds: this.seeds,
-      isClusterExisting: config.isClusterExisting === true && seeds.length > 0,
+      seedReports: new SeedReports({ node, records: this.records, seeds: this.seeds, audience }),
+      clusterAge: config.clusterAge,
       hasServed,
       hasLost: decision.hasLost,
     });

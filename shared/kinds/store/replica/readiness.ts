@@ -106,12 +106,14 @@ export class Readiness {
 
   *#reachObstacles(): Generator<Obstacle> {
     const { node, address } = this.#config;
-    const { records, topology, seeds } = this.#parts;
-    // Empty nodes that reach only each other may have begun a cluster of their own.
-    if (seeds.silent.length >= records.all.length) {
+    const { records, topology, seeds, rebalancer } = this.#parts;
+    // A node that was restored under a new id serves without its seeds.
+    const missing =
+      rebalancer.silence?.seeds ?? (seeds.silent.length >= records.all.length ? seeds.silent : []);
+    if (missing.length > 0) {
       return yield {
         reason: "This node has not found its cluster.",
-        detail: `Check that nodes run at ${listed(seeds.silent)}, and that they reach ${node} at ${address}.`,
+        detail: `Check that nodes run at ${listed(missing)}, and that they reach ${node} at ${address}.`,
       };
     }
     const counted = records.all.filter(isCounted).map((record) => record.node);

@@ -165,8 +165,11 @@ export type DurableRecord =
   | ReplicationRecord;
 
 export interface StoreSettings {
-  /** True when the cluster has served before, so that nodes on empty disks should not begin a new one. */
-  readonly isClusterExisting?: boolean;
+  /**
+   * What is known about the cluster's past, for a node on an empty disk. `new`: the host has just created all disks, so
+   * no seed has data. `existing`: the node's id may have been used, so it takes a new actor name in any case.
+   */
+  readonly clusterAge?: "new" | "existing" | undefined;
   /** False for a single node that neither probes nor gossips. */
   readonly gossip: boolean;
   readonly virtualNodes: number;

@@ -7,8 +7,8 @@
  * one, or drop a sibling because of it. So a node that has lost data writes under a new name from then on:
  * `node-1._k3x9a2`. Most nodes always keep their first name, which is their id.
  *
- * A node on an empty disk does not know that there was an earlier disk until other nodes tell it. If it was started
- * with --existing-cluster, it takes a new name before it serves without that cluster. Otherwise its writes up to then
+ * A node on an empty disk does not know that there was an earlier disk until other nodes tell it. If it has seeds,
+ * it takes a new name before it serves without their cluster. If it has none, it serves at once. Its writes up to then
  * have names that mean other writes elsewhere, so they are written again under the new name. Copies of those other
  * writes may arrive first. They have this node's name too, but they must stay as they are.
  *

@@ -7,6 +7,7 @@ import type { Key, NodeId, RequestId } from "../../../ids.ts";
 import type { DataOperation } from "../../../node/types.ts";
 import type { AntiEntropyMessage, KeyDigest } from "./anti-entropy/messages.ts";
 import type { TopologyRecord } from "./rebalance/records.ts";
+import type { SeedReport } from "./rebalance/seeds.ts";
 import type { ClientRequest, KeyItem, OperationOutcome, Purges, RingVersions } from "./types.ts";
 
 export type ReplicationMessage =
@@ -104,6 +105,8 @@ interface Notes {
   readonly hasGoneBack?: true;
   /** See rebalance/resync-waits. */
   readonly awaits?: readonly NodeId[];
+  /** See rebalance/seed-reports. */
+  readonly seeds?: SeedReport;
 }
 
 /** The sender is a member of Raft groups. */

@@ -69,7 +69,7 @@ function describe(cluster: Cluster): Detail {
 function settings(cluster: Cluster, isFirstStart: boolean, zone?: string): StoreSettings {
   const { gossip, virtualNodes, preset, membership, requestTimeout, replication } = cluster;
   return {
-    isClusterExisting: !isFirstStart,
+    ...(isFirstStart && { clusterAge: "new" }),
     gossip,
     virtualNodes,
     ...(zone !== undefined && cluster.zoneAware !== false && { zone }),

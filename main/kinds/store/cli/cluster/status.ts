@@ -78,9 +78,13 @@ async function look(client: NodeClient) {
   }));
   // From behind a port forward, no other member can be asked, and that says nothing about them.
   const reachesOthers = members.some(({ node_id, ready }) => node_id !== ring.node_id && ready !== null);
+  // No keys move among nodes that all wait.
+  const hasRing = members.some(
+    ({ phase }) => phase !== null && phase !== "joining" && phase !== "rebuilding",
+  );
   const zones = zonesOf(members);
   const problems = [
-    ...members.flatMap((member) => problemsOf(member, reachesOthers)),
+    ...members.flatMap((member) => problemsOf(member, reachesOthers, hasRing)),
     ...members.flatMap(({ start }) => (start?.lost_all ? start.message : [])),
     ...(ring.blocked_joins ?? []).map(describeBlockedJoin),
     ...unmetQuorums(members.length, quorum),
@@ -152,6 +156,7 @@ const isWarning = (start: Start["start"]): boolean => start?.may_lack_writes ===
 function problemsOf(
   { node_id: node, address, status, phase, ready, reasons, refusal, memory }: Member,
   reachesOthers: boolean,
+  hasRing: boolean,
 ): string[] {
   if (status === "dead" || status === "suspected") {
     const counts = `${node} counts as ${status}, but`;
@@ -166,6 +171,8 @@ function problemsOf(
       `${node} is dead: start it again, or run "lightcone cluster evict ${node}" if it will not come back.`,
     ];
   if (status === "suspected") return [`${node} is suspected: it does not respond.`];
+  if (phase !== "serving" && !hasRing && ready === false)
+    return [`${node} is not ready. ${reasons.join(" ")}`];
   if (phase !== "serving") return [`${node} is ${phase ?? "joining"}: its keys are moving.`];
   if (ready === null && reachesOthers)
     return [`${node} does not respond at its address ${address}: check its --advertise, and the firewall.`];

@@ -1,29 +1,34 @@
 /**
  * Bootstrap: how a ring begins when there is no node that could let this one in.
  *
- * If no node counts yet, all nodes begin to serve together once they know the same about each other. A node without
- * seeds serves at once. A node that finds no others serves alone after a while, and says so: it cannot distinguish a
- * wrong address from a network that is cut, and eventual keys are meant to stay available.
+ * A node without seeds serves at once. An empty node with seeds joins their cluster. If no node counts yet, and all its
+ * seeds and theirs have answered (./seed-reports), the nodes begin to serve together once they know the same about each
+ * other. No timeout replaces an answer, because a silent seed may have the data. After a while, the node is what it
+ * knows itself to be: a node without its data (`rebuilding`). It takes writes, and answers no reads until it is refilled.
  *
- * An empty node with --existing-cluster does not bootstrap while a seed is silent, because that seed may
- * have the data. After the same while, it is what it knows itself to be: a node without its data (`rebuilding`). It
- * takes writes, and answers no reads until it is refilled.
+ * Nodes that are no seeds may still have data, with writes from this node's lost disk. So a node that serves without
+ * having joined a cluster takes a new actor name. Only the lab and the simulator know that a cluster is new. Their first
+ * nodes keep their names, and wait for no seeds.
  *
- * So two clusters may exist side by side and meet later. A node without data then gives up its place and joins. That is
- * safe, because no acknowledged write depends on it, while reads might miss writes if it went on to count. If both
+ * Two clusters may still exist side by side and meet later. A node without data then gives up its place and joins. That
+ * is safe, because no acknowledged write depends on it, while reads might miss writes if it went on to count. If both
  * clusters have data, they become one at once, and anti-entropy sends the keys to their owners.
  */
 import type { TimeMs } from "../../../../ids.ts";
 import type { ReplicationEffects } from "../effects.ts";
 import type { RebalanceOptions } from "./options.ts";
 import { canRefill, hasData, isCounted, isReturning, type TopologyRecord } from "./records.ts";
+import type { Silence } from "./seed-reports.ts";
+import { silenceOf } from "./seeds.ts";
 import type { TopologyBroadcast } from "./topology-broadcast.ts";
 import type { Transition } from "./transitions.ts";
 
-/** How long a node looks for others before it serves alone. */
+/** How long a node looks for others before it takes writes alone. */
 const searchTime: TimeMs = 30_000;
 /** Nodes that are started together find each other within this time, so a shorter silence means nothing. */
 const startTime: TimeMs = 1_000;
+/** A waiting node repeats its exchange of reports at this interval, because an older report may overtake a newer one. */
+const reportInterval: TimeMs = 1_000;
 
 interface BootstrapOptions extends RebalanceOptions {
   readonly broadcast: TopologyBroadcast;
@@ -39,8 +44,8 @@ export class Bootstrap {
   /** From this time on, silent seeds are asked again and named. */
   #lateAt: TimeMs = Infinity;
   #isLate = false;
-  /** True from a bootstrap in this life until all seeds are heard of, or another cluster is. */
-  #hasBegunEarly = false;
+  /** The silent seeds of which the peers were last told, and when they are told again. */
+  #reported = { silent: "", until: 0 };
 
   constructor(options: BootstrapOptions) {
     this.#options = options;
@@ -59,19 +64,21 @@ export class Bootstrap {
 
   /** True while this node has a place but no data, and only a silent seed could bring it. */
   get isWithoutCluster(): boolean {
-    return this.#own()?.phase === "rebuilding" && this.#knowsNoData && this.#awaitsSeeds;
+    return this.#own()?.phase === "rebuilding" && this.silence !== null;
+  }
+
+  /** The seeds that may have the data that this node lacks; null when it waits for none. */
+  get silence(): Silence | null {
+    return this.#isEmpty && this.#awaitsSeeds ? this.#options.seedReports.silence : null;
   }
 
   get waitsFor(): readonly string[] {
-    const { node, seeds, isClusterExisting } = this.#options;
-    if (!this.#isLate || !this.#missesSeeds()) return [];
-    const { problem, advice } = seeds.troubleOf(node);
-    const meanwhile = this.#hasBegunEarly
-      ? "It serves eventual keys as a new cluster, so its reads miss what an existing cluster holds."
-      : isClusterExisting
-        ? "It has no data and was started with --existing-cluster, so it serves no reads."
-        : `If it finds no node with data within ${searchTime / 1_000} seconds of its start, it serves without its seeds.`;
-    return [`${problem}. ${meanwhile} ${advice}`];
+    const { node, seeds } = this.#options;
+    const { silence } = this;
+    if (!this.#isLate || silence === null) return [];
+    const { problem, advice } =
+      seeds.silent.length > 0 ? seeds.troubleOf(node) : silenceOf(silence.node, silence.seeds);
+    return [`${problem}. ${node} has found no node with data, so it serves no reads. ${advice}`];
   }
 
   /** Called in the first step of a life. */
@@ -87,7 +94,8 @@ export class Bootstrap {
 
   /** Gives the node its first record. */
   enter(fx: ReplicationEffects): void {
-    const { hasServed, hasLost, transition } = this.#options;
+    const { hasServed, hasLost, clusterAge, writer, transition } = this.#options;
+    if (clusterAge === "existing") writer.startNewActorEpoch(fx);
     if (this.#isAlone || (hasServed && !hasLost)) transition(fx, "serving", "bootstrap");
     else transition(fx, "joining", "first start");
   }
@@ -95,7 +103,6 @@ export class Bootstrap {
   /** The node has heard of these counting nodes for the first time. `wasWithoutCluster`: just before that. */
   met(fx: ReplicationEffects, counted: readonly TopologyRecord[], wasWithoutCluster: boolean): void {
     const { store, transition } = this.#options;
-    if (counted.length > 0) this.#hasBegunEarly = false;
     const isFound = wasWithoutCluster
       ? counted.some(hasData)
       : counted.length > 0 && this.#own()?.phase === "serving";
@@ -103,10 +110,14 @@ export class Bootstrap {
   }
 
   tick(now: TimeMs): void {
-    const { seeds } = this.#options;
+    const { seeds, records, clusterAge } = this.#options;
     this.#isLate = now >= this.#lateAt;
-    this.#hasBegunEarly &&= this.#own()?.phase === "serving" && seeds.silent.length > 0;
-    if (this.#isLate && this.#missesSeeds()) seeds.ask(now);
+    if (clusterAge === "new") {
+      if (this.#isLate && seeds.silent.length > 0) seeds.ask(now);
+    } else if (this.#isEmpty) {
+      if (seeds.silent.length > 0 && (this.#isLate || records.all.length > 1)) seeds.ask(now);
+      this.#exchangeReports(now);
+    }
     if (now < this.deadline) return;
     this.#isAlone = true;
     this.deadline = Infinity;
@@ -115,6 +126,7 @@ export class Bootstrap {
   /** Takes the steps that are possible now. Not for a node that leaves. */
   advance(fx: ReplicationEffects): void {
     if (this.#own()?.phase === "serving") return;
+    this.#renameAmongEmptyNodes(fx);
     this.#yieldToDataHolder(fx);
     this.#bootstrapCluster(fx);
     this.#serveWritesOnly(fx);
@@ -124,19 +136,30 @@ export class Bootstrap {
     return this.#options.records.get(this.#options.node);
   }
 
-  get #knowsNoData(): boolean {
-    return !this.#options.records.all.some((record) => canRefill(record) || record.holds !== undefined);
+  /** True while neither this node nor any other that it knows has data. */
+  get #isEmpty(): boolean {
+    const phase = this.#own()?.phase;
+    return (phase === "joining" || phase === "rebuilding") && this.#options.records.showNoData;
   }
 
   get #awaitsSeeds(): boolean {
-    return this.#options.isClusterExisting && this.#options.seeds.silent.length > 0;
+    return this.#options.clusterAge !== "new" && this.#options.seedReports.silence !== null;
   }
 
-  /** True when a silent seed matters: it may have the data that this node lacks. */
-  #missesSeeds(): boolean {
-    const phase = this.#own()?.phase;
-    const isEmpty = (phase === "joining" || phase === "rebuilding") && this.#knowsNoData;
-    return (isEmpty || this.#hasBegunEarly) && this.#options.seeds.silent.length > 0;
+  #exchangeReports(now: TimeMs): void {
+    const { seeds, broadcast, audience } = this.#options;
+    const silent = seeds.silent.join();
+    if (silent === this.#reported.silent && (now < this.#reported.until || !this.#awaitsSeeds)) return;
+    this.#reported = { silent, until: now + reportInterval };
+    for (const other of audience()) broadcast.ask(other);
+    broadcast.sendToAll();
+  }
+
+  /** The name changes before the bootstrap, because another node may form the cluster first, and let this one join. */
+  #renameAmongEmptyNodes(fx: ReplicationEffects): void {
+    const { records, seeds, clusterAge, writer } = this.#options;
+    if (clusterAge !== "new" && this.#isEmpty && seeds.silent.length === 0 && records.all.length > 1)
+      writer.startNewActorEpoch(fx);
   }
 
   /**
@@ -144,8 +167,7 @@ export class Bootstrap {
    * together, and the others join them. In a new cluster, all nodes begin without data.
    */
   #bootstrapCluster(fx: ReplicationEffects): void {
-    const { records, audience, quarantine, seeds, isClusterExisting, writer, broadcast, transition } =
-      this.#options;
+    const { records, audience, quarantine, broadcast, transition } = this.#options;
     const own = this.#own();
     if (own?.phase !== "joining") return;
     const others = audience().map((each) => records.get(each));
@@ -159,9 +181,6 @@ export class Bootstrap {
     if (!isKnown || (others.length === 0 && !this.#isAlone)) return;
     if (own.holds === undefined) {
       if (records.all.some(isCounted) || this.#awaitsSeeds) return;
-      // Unreachable nodes may have writes of this actor from a lost disk.
-      if (isClusterExisting) writer.startNewActorEpoch(fx);
-      this.#hasBegunEarly = seeds.silent.length > 0;
       return transition(fx, "serving", "bootstrap");
     }
     // Old data may hold deleted keys. It counts only when no node has current data, in reach or not.
@@ -173,8 +192,7 @@ export class Bootstrap {
 
   /** Lets an empty node take writes, but no reads, when the search for its cluster has ended without a result. */
   #serveWritesOnly(fx: ReplicationEffects): void {
-    if (this.#own()?.phase !== "joining" || !this.#isAlone || !this.#knowsNoData || !this.#awaitsSeeds)
-      return;
+    if (this.#own()?.phase !== "joining" || !this.#isAlone || this.silence === null) return;
     // The cluster may know writes under this node's name.
     this.#options.writer.startNewActorEpoch(fx);
     this.#options.transition(fx, "rebuilding", "cluster not found");

@@ -32,6 +32,8 @@ export interface MoveDriverOptions extends RebalanceOptions {
   readonly broadcast: TopologyBroadcast;
   /** True when there are no other nodes to look for, or when the search for them is over. */
   readonly hasSearched: () => boolean;
+  /** True while this node knows no node with data, and a silent seed may have it. */
+  readonly awaitsSeeds: () => boolean;
   /** True when this life has exchanged records with another node, and so knows whether it has missed a purge. */
   readonly hasExchanged: () => boolean;
   readonly raise: (fx: ReplicationEffects, phase: Phase, about: NodeId) => void;
@@ -155,7 +157,9 @@ export class MoveDriver {
       !isReturning(record) &&
       !this.#options.hasSearched() &&
       !this.#options.records.all.some(canRefill);
-    if (isReady && ahead.length === 0 && !isAmongNone && !isSearching) {
+    // The owners are empty nodes that wait for seeds too, so a join among them would form a cluster.
+    const isAmongEmpty = phase === "joining" && this.#options.awaitsSeeds();
+    if (isReady && ahead.length === 0 && !isAmongNone && !isSearching && !isAmongEmpty) {
       if (isCollector) {
         // The lists of a rebuild name only the other owners, but the node's own copies are lost too.
         const isLost = phase === "rebuilding" && !isReturning(record);
@@ -175,7 +179,8 @@ export class MoveDriver {
     const { records, config } = this.#options;
     const isGone = (node: NodeId) => {
       const record = records.get(node);
-      return record !== undefined && (isEvicted(record) || (isCounted(record) && !hasData(record)));
+      if (record === undefined || record.seeksCluster) return false;
+      return isEvicted(record) || (isCounted(record) && !hasData(record));
     };
     const gone = new Set(
       lists.flatMap((list) => {

@@ -6,6 +6,7 @@ import type { Actor } from "../actor.ts";
 import type { MissedPurges } from "./missed-purges.ts";
 import type { Placements } from "./placements.ts";
 import type { Records } from "./records.ts";
+import type { SeedReports } from "./seed-reports.ts";
 import type { Seeds } from "./seeds.ts";
 import type { PurgeHistory } from "./purge-history.ts";
 import type { Start } from "./start.ts";
@@ -35,8 +36,9 @@ export interface RebalanceOptions extends PartOptions {
   /** True when there are no other nodes to look for, so that the node serves at once. */
   readonly isAlone: boolean;
   readonly seeds: Seeds;
-  /** True when the cluster has served before, so that a silent seed may have its data. */
-  readonly isClusterExisting: boolean;
+  readonly seedReports: SeedReports;
+  /** What the host knows about the cluster's past: see `StoreSettings`. */
+  readonly clusterAge: "new" | "existing" | undefined;
   /** True when the node stored data in an earlier life. */
   readonly hasServed: boolean;
   /** True when that data is lost, or a part of it. */

@@ -49,6 +49,7 @@ import {
   recordIn,
   type TopologyRecord,
 } from "./records.ts";
+import type { Silence } from "./seed-reports.ts";
 import { aboutTopology } from "./about.ts";
 import { TopologyBroadcast } from "./topology-broadcast.ts";
 import { assertTransition, type Transition } from "./transitions.ts";
@@ -89,6 +90,7 @@ export class Rebalancer implements ReplicationPart {
       raise,
       hasExchanged: () => this.#hasExchanged,
       hasSearched: () => this.#bootstrap.hasSearched || options.start.hasGoneBack,
+      awaitsSeeds: () => this.#bootstrap.silence !== null,
     });
     this.#reports = new HandoverReports(options);
   }
@@ -136,6 +138,11 @@ export class Rebalancer implements ReplicationPart {
   /** True while only a silent seed could bring this node its data (./bootstrap). */
   get isWithoutCluster(): boolean {
     return this.#bootstrap.isWithoutCluster;
+  }
+
+  /** The seeds for which this node waits because it knows no node with data; null when it waits for none. */
+  get silence(): Silence | null {
+    return this.#bootstrap.silence;
   }
 
   /** True when no known node is moving, and all reachable nodes know this node's records. */
@@ -250,6 +257,7 @@ export class Rebalancer implements ReplicationPart {
     if (message.kind === "TOPOLOGY" || message.kind === "TOPOLOGY_ACK") {
       this.#options.witnesses.heard(fx, from, message);
       this.#options.waits.heard(from, message.awaits);
+      this.#options.seedReports.heard(from, message.seeds);
     }
     switch (message.kind) {
       case "TOPOLOGY":
@@ -267,6 +275,7 @@ export class Rebalancer implements ReplicationPart {
             ...this.#options.missed.wireFields,
             ...this.#options.start.wireFields,
             ...this.#options.waits.wireFields,
+            ...this.#options.seedReports.wireFields,
             ...(records.unfinished.length > 0 && { handedOver: this.#options.handover.sent }),
             ...disksUnknownToSender(records.get(from), message.records),
           },
@@ -383,6 +392,7 @@ export class Rebalancer implements ReplicationPart {
     // The version after a proposal is kept for its result, which may be under way.
     const step = known !== undefined && isAbandoning(known) && phase === "joining" ? 2 : 1;
     const zone = isOwn ? this.#options.zone : known!.zone;
+    const seeksCluster = known === undefined ? this.#options.clusterAge !== "new" : known.seeksCluster;
     records.learn({
       node,
       address: isOwn ? address : known!.address,
@@ -394,6 +404,7 @@ export class Rebalancer implements ReplicationPart {
       ...(disks && { disks }),
       ...(known !== undefined && (mayLeave(known) || known.phase === "entering") && { wasLeaving: true }),
       ...(reason === "join abandoned" && { wasJoining: true }),
+      ...(seeksCluster && records.showNoData && { seeksCluster }),
     });
     this.#changed(fx);
     if (isOwn && isRefilled(this.#own!)) this.#refilled(fx);

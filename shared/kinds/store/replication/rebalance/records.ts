@@ -55,6 +55,8 @@ export interface TopologyRecord {
    * For a node that is exiting: this is a proposal to give up its join (./abandoned-joins). Older records lack it.
    */
   readonly wasJoining?: true;
+  /** The node began on an empty disk, and no node with data was known when this record was raised (./bootstrap). */
+  readonly seeksCluster?: true;
 }
 
 const addressCharactersMax = 300;
@@ -165,6 +167,11 @@ export class Records {
     return (this.get(node)?.phase ?? "left") !== "left";
   }
 
+  /** True when no known node has data that it could send, whether it counts or not. */
+  get showNoData(): boolean {
+    return !this.all.some((record) => canRefill(record) || record.holds !== undefined);
+  }
+
   /** All records by node name. */
   get all(): readonly TopologyRecord[] {
     return (this.#list ??= [...this.#records.values()].sort((a, b) => (a.node < b.node ? -1 : 1)));
@@ -207,6 +214,7 @@ export class Records {
       ...(disks.length > 0 && { disks }),
       ...(phase === "rebuilding" && mayLeave(record) && { wasLeaving: true }),
       ...(isAbandoning(record) && { wasJoining: true }),
+      ...(record.seeksCluster === true && !hasData(record) && { seeksCluster: true }),
     });
     this.#epoch += version - (known?.version ?? 0);
     this.#list = null;

@@ -11,6 +11,12 @@ import type { Records } from "./records.ts";
 
 const askInterval: TimeMs = 500;
 
+/** The state of a node's seeds: see ./seed-reports. */
+export interface SeedReport {
+  readonly answered: readonly NodeId[];
+  readonly silent: readonly string[];
+}
+
 export class Seeds {
   /** The node that has answered at each address; null while none has. */
   readonly #nodes: Map<string, NodeId | null>;
@@ -18,8 +24,8 @@ export class Seeds {
   readonly #refused = new Set<string>();
   readonly #records: Records;
   readonly #ping: (address: string) => void;
-  #silent: readonly string[] = [];
-  /** The revision of the records for which `#silent` was calculated. */
+  #report: SeedReport = { answered: [], silent: [] };
+  /** The revision of the records for which `#report` was calculated. */
   #revision = -1;
   #askAt: TimeMs = 0;
 
@@ -30,12 +36,20 @@ export class Seeds {
   }
 
   get silent(): readonly string[] {
+    return this.report.silent;
+  }
+
+  get report(): SeedReport {
     const { all, revision } = this.#records;
-    if (revision === this.#revision) return this.#silent;
+    if (revision === this.#revision) return this.#report;
     this.#revision = revision;
-    const isKnown = (seed: string): boolean =>
-      all.some(({ node, address }) => address === seed || node === this.#nodes.get(seed));
-    return (this.#silent = [...this.#nodes.keys()].filter((seed) => !isKnown(seed)));
+    const nodesAt = (seed: string): NodeId[] =>
+      all
+        .filter(({ node, address }) => address === seed || node === this.#nodes.get(seed))
+        .map(({ node }) => node);
+    const seeds = [...this.#nodes.keys()];
+    const silent = seeds.filter((seed) => nodesAt(seed).length === 0);
+    return (this.#report = { answered: seeds.flatMap(nodesAt), silent });
   }
 
   answered(address: string, node: NodeId): void {

@@ -130,7 +130,7 @@ export class TopologyBroadcast {
   }
 
   tick(fx: ReplicationEffects): void {
-    const { records, config, audience, missed, start, waits } = this.#options;
+    const { records, config, audience, missed, start, waits, seedReports } = this.#options;
     this.#remind(fx.now);
     if (this.#unacknowledged.size === 0) return;
     for (const node of audience()) {
@@ -146,6 +146,7 @@ export class TopologyBroadcast {
           ...missed.wireFields,
           ...start.wireFields,
           ...waits.wireFields,
+          ...seedReports.wireFields,
         },
         aboutTopology,
       );

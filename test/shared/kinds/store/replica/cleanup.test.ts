@@ -131,7 +131,7 @@ it("keeps the keys of an owner that knows a member in another zone", () => {
   for (const [zone, half] of Object.entries(halves)) {
     for (const node of half) cluster.start(node);
     cluster.zones["node-5"] = zone;
-    cluster.start("node-5", half, true);
+    cluster.start("node-5", half);
     cluster.runUntil(
       () =>
         cluster.up.every(

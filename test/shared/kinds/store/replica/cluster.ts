@@ -21,6 +21,7 @@ import {
   type Output,
   type Restored,
   type StoreRequest,
+  type StoreSettings,
 } from "../../../../../shared/kinds/store/replica/types.ts";
 import type { ReplicationSettings } from "../../../../../shared/kinds/store/replication/settings.ts";
 import type {
@@ -107,7 +108,7 @@ export class Cluster {
   }
 
   /** Starts a node, for the first time or again with what its disk holds. */
-  start(name: string, seeds: readonly string[] = [], isClusterExisting = false): void {
+  start(name: string, seeds: readonly string[] = [], clusterAge?: StoreSettings["clusterAge"]): void {
     const node = asNodeId(name);
     const machine = this.machines.get(node) ?? { address: `${name}:1`, disk: nothingRestored, replica: null };
     this.machines.set(node, machine);
@@ -116,7 +117,7 @@ export class Cluster {
       address: machine.address,
       life: this.now,
       seeds: seeds.map((seed) => `${seed}:1`),
-      isClusterExisting,
+      clusterAge,
       gossip: true,
       virtualNodes: this.virtualNodes,
       zone: this.zones[name],

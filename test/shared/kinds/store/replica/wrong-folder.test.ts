@@ -22,7 +22,7 @@ it.each(["killed", "stopped"])("two of three nodes lose nothing by three such st
   }
   cluster.start("node-1", three);
   for (let start = 0; start < 3; start++) {
-    for (const node of two) cluster.start(node, three, true);
+    for (const node of two) cluster.start(node, three);
     cluster.run(3_000);
     expect(cluster.replica("node-1").waitsFor).toEqual([
       expect.stringContaining("The vote of node-2 and node-3 is in a different data directory"),

@@ -73,26 +73,23 @@ describe("founding", () => {
     expect(cluster.get("node-1", "k")).toBe("1");
   });
 
-  it.each([false, true])(
-    "waits for silent seeds however long it takes (--existing-cluster: %s)",
-    (isExisting) => {
-      const cluster = StrongCluster.founded(5);
-      const five = cluster.up;
-      for (const node of five) cluster.kill(node);
-      for (const node of ["node-1", "node-2"]) cluster.wipe(node);
-      // The founder itself misses nobody.
-      cluster.start("node-1", ["node-2"], isExisting);
-      cluster.start("node-2", five, isExisting);
-      cluster.run(35_000);
-      for (const node of cluster.up)
-        expect(cluster.put(node, "k", "2")).toMatchObject(
-          saying("node-2 has no response from its seeds node-3:1, node-4:1 and node-5:1"),
-        );
-      for (const node of five.slice(2)) cluster.start(node, five);
-      cluster.run(5_000);
-      expect(five.map((node) => cluster.get(node, "k"))).toEqual(five.map(() => "1"));
-    },
-  );
+  it("waits for silent seeds however long it takes", () => {
+    const cluster = StrongCluster.founded(5);
+    const five = cluster.up;
+    for (const node of five) cluster.kill(node);
+    for (const node of ["node-1", "node-2"]) cluster.wipe(node);
+    // The founder itself misses nobody.
+    cluster.start("node-1", ["node-2"]);
+    cluster.start("node-2", five);
+    cluster.run(35_000);
+    for (const node of cluster.up)
+      expect(cluster.put(node, "k", "2")).toMatchObject(
+        saying("node-2 has no response from its seeds node-3:1, node-4:1 and node-5:1"),
+      );
+    for (const node of five.slice(2)) cluster.start(node, five);
+    cluster.run(5_000);
+    expect(five.map((node) => cluster.get(node, "k"))).toEqual(five.map(() => "1"));
+  });
 
   it("says that it waits for a seed, and goes on when the node is started without it", () => {
     const cluster = new StrongCluster(1, { voters: 3 });

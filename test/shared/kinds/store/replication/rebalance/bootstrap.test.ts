@@ -29,7 +29,7 @@ describe("a node that finds nobody", () => {
     }
   });
 
-  it("lets a request wait, refuses it for certain in the end, and serves by itself after half a minute", () => {
+  it("lets a request wait, refuses it for certain in the end, and takes only writes after half a minute", () => {
     const cluster = new Cluster({ n: 1, r: 1, w: 1 });
     cluster.start("node-1", ["node-2"]);
     expect(cluster.ask("node-1", { op: "put", key, value: "early" })).toMatchObject({
@@ -39,10 +39,11 @@ describe("a node that finds nobody", () => {
     cluster.run(25_000);
     expect(phases(cluster, "node-1")).toEqual({ "node-1": "joining" });
     cluster.run(6_000);
-    expect(phases(cluster, "node-1")).toEqual({ "node-1": "serving" });
+    expect(phases(cluster, "node-1")).toEqual({ "node-1": "rebuilding" });
     expect(cluster.ask("node-1", { op: "put", key, value: "late" })).toMatchObject({ ok: true });
+    expect(cluster.ask("node-1", { op: "get", key }).ok).toBe(false);
     expect(cluster.replica("node-1").waitsFor).toEqual([
-      expect.stringContaining("its seed node-2:1. It serves eventual keys as a new cluster"),
+      expect.stringContaining("its seed node-2:1. node-1 has found no node with data, so it serves no reads"),
     ]);
   });
 
@@ -66,7 +67,7 @@ describe("a node that finds nobody", () => {
     cutOff(cluster, ["node-4"], ["node-1", "node-2", "node-3"]);
     cluster.start("node-4", ["node-1", "gone"]);
     cluster.run(40_000);
-    expect(phases(cluster, "node-4")).toEqual({ "node-4": "serving" });
+    expect(phases(cluster, "node-4")).toEqual({ "node-4": "rebuilding" });
     cluster.heal();
     cluster.runUntil(() => cluster.replica("node-1").ring.nodes.length === 4 && isSettled(cluster), 200_000);
     const received = cluster.happenings.filter(({ event }) => {
@@ -80,12 +81,12 @@ describe("a node that finds nobody", () => {
 
 function alone(): Cluster {
   const cluster = new Cluster({ n: 1, r: 1, w: 1 });
-  cluster.start("node-1", ["node-2"], true);
+  cluster.start("node-1", ["node-2"]);
   cluster.run(120_000);
   return cluster;
 }
 
-describe("an empty node that was told that its cluster exists", () => {
+describe("an empty node whose seed is silent", () => {
   it("takes writes, but answers no read, also after a restart, until it is started without its silent seed", () => {
     const cluster = alone();
     for (const value of ["first life", "second life"]) {
@@ -95,11 +96,11 @@ describe("an empty node that was told that its cluster exists", () => {
         expect.stringMatching(/serves no reads.* restart node-1 without that --seed-node/),
       ]);
       cluster.kill("node-1");
-      cluster.start("node-1", ["node-2"], true);
+      cluster.start("node-1", ["node-2"]);
       cluster.run(60_000);
     }
     cluster.kill("node-1");
-    cluster.start("node-1", [], true);
+    cluster.start("node-1", []);
     expect(cluster.ask("node-1", { op: "get", key }).ok).toBe(true);
     expect(cluster.values(key)).toEqual({ "node-1": ["second life"] });
     expect(cluster.replica("node-1").waitsFor).toEqual([]);
@@ -107,7 +108,7 @@ describe("an empty node that was told that its cluster exists", () => {
 
   it("serves when its seed turns out to be empty too", () => {
     const cluster = alone();
-    cluster.start("node-2", ["node-1"], true);
+    cluster.start("node-2", ["node-1"]);
     cluster.settle(2);
     expect(phases(cluster, "node-1")).toEqual({ "node-1": "serving", "node-2": "serving" });
   });
@@ -120,7 +121,7 @@ describe("an empty node that was told that its cluster exists", () => {
       cluster.start("node-2");
       for (const each of keys) cluster.ask("node-2", { op: "put", key: each, value: "v" });
       cutOff(cluster, ["node-1"], ["node-2"]);
-      cluster.start("node-1", ["node-2"], true);
+      cluster.start("node-1", ["node-2"]);
       cluster.run(40_000);
       if (hasWritten) expect(cluster.ask("node-1", { op: "put", key, value: "v" }).ok).toBe(true);
       cluster.heal();
@@ -145,8 +146,8 @@ describe("two clusters that meet", () => {
     const keys = Array.from({ length: 40 }, (_, i) => asKey(`k${i}`));
     for (const each of keys) cluster.ask("node-1", { op: "put", key: each, value: "v" });
     cutOff(cluster, empty, full);
-    cluster.start("node-4", ["node-1", "node-5"]);
-    cluster.start("node-5", ["node-1", "node-4"]);
+    cluster.start("node-4", ["node-1", "node-5"], "new");
+    cluster.start("node-5", ["node-1", "node-4"], "new");
     cluster.run(5_000);
     expect(phases(cluster, "node-4")).toEqual({ "node-4": "serving", "node-5": "serving" });
     cluster.heal();
@@ -167,7 +168,7 @@ describe("two clusters that meet", () => {
     const cluster = new Cluster({ n: 3, r: 3, w: 1 }, "lab", undefined, { antiEntropyInterval: 1_000 });
     cluster.startAll(3);
     cutOff(cluster, ["node-4"], ["node-1", "node-2", "node-3"]);
-    cluster.start("node-4", ["node-1"]);
+    cluster.start("node-4", ["node-1"], "new");
     cluster.run(40_000);
     cluster.ask("node-1", { op: "put", key: asKey("here"), value: "1" });
     expect(cluster.ask("node-4", { op: "put", key: asKey("there"), value: "2" })).toMatchObject({ ok: true });

@@ -5,13 +5,16 @@
 import { expect, it } from "vitest";
 import { sweepOver, sweepSeeds } from "../../../../../sweep.ts";
 import { expectStorm, stormSettings } from "./operator-storms.ts";
-import { expectRecovery, nameOf, recoveries } from "./recoveries.ts";
+import { emptyDisks, expectRecovery, nameOf, recoveries } from "./recoveries.ts";
 
 const firstSeed = Number(process.env["LIGHTCONE_SEED"] ?? 1);
 const sample = recoveries.filter(({ sequel }, index) => sequel === "nothing" || index % 29 === 0);
 
 for (const [index, recovery] of sweepOver(sample, 4).entries())
   it(nameOf(recovery), () => void expectRecovery(recovery, firstSeed + Math.floor(index / 3)));
+
+for (const [index, recovery] of emptyDisks.entries())
+  it(nameOf(recovery), () => void expectRecovery(recovery, firstSeed + index));
 
 for (const seed of sweepSeeds(2, 0))
   it.each(Object.keys(stormSettings) as (keyof typeof stormSettings)[])(

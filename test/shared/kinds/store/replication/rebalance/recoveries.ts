@@ -34,7 +34,7 @@ const sequels = [
 
 export interface Recovery {
   readonly shape: keyof typeof shapes;
-  readonly harm: (typeof harms)[number];
+  readonly harm: (typeof harms)[number] | "empty disk";
   readonly peers: (typeof fates)[number];
   /** A's disk is from before some deletes and their purge. Otherwise it has writes that reached no other replica. */
   readonly missesPurge: boolean;
@@ -57,6 +57,12 @@ export const recoveries: readonly Recovery[] = sequels
   .flatMap((partial) => [false, true].map((missesPurge) => ({ ...partial, missesPurge })))
   .filter(isPossible);
 
+/** A starts on an empty disk while all its seeds are down. It takes writes, and must serve no read. */
+export const emptyDisks: readonly Recovery[] = recoveries
+  .filter(({ harm, peers }) => harm === "salvage" && peers === "late")
+  .filter(({ shape, sequel }) => shapes[shape].nodes.length === 3 && !sequel.includes("leaves"))
+  .map((recovery) => ({ ...recovery, harm: "empty disk" }));
+
 export function play(scenario: object, seed = 1) {
   const parsed = parseScenario(JSON.stringify({ name: "recovery", ...scenario }), "recovery.yaml");
   return simulate({ scenario: parsed, seed, version: "test", buggify: false, hasher: null });
@@ -68,6 +74,10 @@ const missed = keysOf("missed", 4);
 const both = (action: (node: string) => object) => ["B", "C"].map(action);
 const puts = (keys: string[], w: number, value = "first") =>
   keys.map((key) => ({ put: { node: "A", key, value, w, context: "blind" } }));
+const withoutSeeds = [
+  ...puts(["alone"], 1),
+  ...kept.map((key) => ({ get: { node: "A", key, r: 1, as: "too early" } })),
+];
 const withKeys = ["HANDOVER", "REPAIR", "REPAIRED"];
 const dropping = (message: string) => ({ rule: { do: "drop", message, name: message } });
 
@@ -143,11 +153,13 @@ function scenarioOf({ shape, harm, peers, missesPurge, sequel }: Recovery, seed:
       ? { after: "10s", do: { snapshot: "purged" } }
       : { do: [dropping("REPLICATE"), ...puts(lone, 1), { "end-rule": "REPLICATE" }] },
     { do: isCut ? [{ disk: { node: "A", tear: true } }, { kill: "A" }] : [{ kill: "A" }, ...damage] },
+    ...(harm === "empty disk" ? [{ do: { wipe: "A" } }] : []),
     ...before,
     { do: [{ snapshot: "harmed" }, { restart: "A" }] },
     ...(seed % 2 === 0 ? [{ after: `${seed % 7}ms`, do: [{ kill: "A" }, { restart: "A" }] }] : []),
     ...(isCut ? [{ after: "50ms", do: puts(kept, 1, "second") }] : []),
     ...stepsOfSequel[sequel],
+    ...(harm === "empty disk" ? [{ after: "35s", do: withoutSeeds }] : []),
     ...(after.length > 0 ? [{ after: "3s", do: after }] : []),
     // A node without peers looks for others for 30 s.
     ...(peers === "gone" || peers === "evicted first"
@@ -156,12 +168,14 @@ function scenarioOf({ shape, harm, peers, missesPurge, sequel }: Recovery, seed:
     { when: { settled: true }, within: "60s", do: { snapshot: "settled" } },
     {
       after: "10s",
-      do: ["early", ...kept, ...deleted, ...missed, ...lone].map((key) => ({
-        get: { node: "A", key, r: 1, as: "reader" },
-      })),
+      do: ["early", ...(harm === "empty disk" ? ["alone"] : []), ...kept, ...deleted, ...missed, ...lone].map(
+        (key) => ({
+          get: { node: "A", key, r: 1, as: "reader" },
+        }),
+      ),
     },
   ];
-  const storage = isCut ? { sync: "off" } : { recovery: harm };
+  const storage = isCut ? { sync: "off" } : harm === "empty disk" ? {} : { recovery: harm };
   const replication = { antiEntropyInterval: "1s", hintLifetime: "2s", tombstoneLifetime: "4s" };
   return { cluster: { ...shapes[shape], virtualNodes: 8, storage, replication }, steps };
 }
@@ -178,6 +192,7 @@ export function expectRecovery(recovery: Recovery, seed: number) {
   expect(outcome.undeleted).toEqual([]);
   // The other two may leave nothing of a disk.
   if (harm === "rebuild" || harm === "salvage") expect(owed).not.toEqual([]);
+  if (harm === "empty disk") expect(owed).toContain("alone=first");
   const hasReplicas = shape !== "N = 1" && (peers === "healthy" || peers === "late");
   if (hasReplicas || !isWarned) expect(returned).toEqual([]);
   return outcome;
@@ -190,5 +205,6 @@ function recover(recovery: Recovery, seed: number) {
     doomed: peers.startsWith("gone") ? ["B", "C"] : [],
   });
   const { record, verdict } = play(scenarioOf(recovery, seed), seed);
+  expect(record.calls.filter(({ as, outcome }) => as === "too early" && outcome === "ok")).toEqual([]);
   return { broken: verdict.broken, ...oracle.judge(record) };
 }

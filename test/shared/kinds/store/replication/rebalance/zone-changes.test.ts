@@ -27,7 +27,7 @@ function stoppedForAdoption(): Cluster {
 function restart(cluster: Cluster, node: string, zone: string | undefined): void {
   cluster.kill(node);
   cluster.zones[node] = zone;
-  cluster.start(node, ["node-1"], true);
+  cluster.start(node, ["node-1"]);
 }
 
 /** All nodes have the ring of their zones, and each owner has its keys. */
@@ -62,13 +62,13 @@ it.each(["node-1", "node-4"])("the peers refuse %s on an empty disk in another z
   cluster.kill(node);
   cluster.wipe(node);
   cluster.zones[node] = "b";
-  cluster.start(node, ["node-2"], true);
+  cluster.start(node, ["node-2"]);
   cluster.run(3_000);
   expect(cluster.replica(node).zoneRefusal).toContain(`${node} is a member in zone a`);
   expect(cluster.replica("node-2").ring.zones).toEqual(layout);
   cluster.kill(node);
   cluster.zones[node] = "a";
-  cluster.start(node, ["node-2"], true);
+  cluster.start(node, ["node-2"]);
   expectPlaced(cluster);
 });
 
