@@ -182,4 +182,84 @@ export const startCores: readonly BrokenCore[] = [
     breaks: "operations",
     within: 5,
   },
+  {
+    name: "old-copy-ignores-votes",
+    rule: "a node whose disk lacks a vote has missed a purge",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/rebalance/old-copy.ts",
+        find: "purges.votesOf(node) > purges.votes",
+        put: "false",
+      },
+    ],
+    scenario: "old-copy-before-a-purge",
+    breaks: "client: reader",
+    within: 5,
+  },
+  {
+    name: "old-copy-is-believed",
+    rule: "a peer drops the messages of a node whose disk lacks a vote",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/rebalance/old-copy.ts",
+        find: "claim.votes >= this.#options.purges.votesOf(from)",
+        put: "true",
+      },
+    ],
+    scenario: "old-copy-before-a-purge",
+    breaks: "fresh-reads",
+    within: 5,
+  },
+  {
+    name: "old-copy-answers-alone",
+    rule: "a read with R = 1 waits for a peer to check the directory",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/coordinator.ts",
+        find: "this.#config.r) <= 1",
+        put: "this.#config.r) < 1",
+      },
+    ],
+    scenario: "old-copy-and-one-replica",
+    breaks: "operations",
+    within: 5,
+  },
+  {
+    name: "old-copy-keeps-its-name",
+    rule: "a write in a peer's keys shows that a disk is old",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/rebalance/old-copy.ts",
+        find: " || writes.some(isLost)",
+        put: "",
+      },
+    ],
+    scenario: "old-copy-writes-again",
+    breaks: "operations",
+    within: 5,
+  },
+  {
+    name: "old-copy-without-resync",
+    rule: "a peer that has seen a longer log shows that a disk is old",
+    edits: [
+      { file: "shared/kinds/store/replication/rebalance/old-copy.ts", find: "seen > index || ", put: "" },
+    ],
+    scenario: "old-copy-lacks-a-write",
+    breaks: "operations",
+    within: 5,
+  },
+  {
+    name: "crash-counts-as-old-copy",
+    rule: "a node that has voted for a purge has not missed it",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/rebalance/old-copy.ts",
+        find: "purges.votesOf(node) > purges.votes",
+        put: "purges.last > this.#lastPurgeAtStart",
+      },
+    ],
+    scenario: "power-cut-during-a-purge",
+    breaks: "operations",
+    within: 5,
+  },
 ];

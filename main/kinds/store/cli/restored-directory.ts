@@ -10,7 +10,8 @@
  *   (shared/kinds/store/replication/rebalance/start-decision). In Raft it becomes a new member.
  *
  * With the snapshot of another node, only the data is used, and not the identity: rows of the module `node`, and hints,
- * are left out. Writes of the other node keep its name; this one begins to count by itself.
+ * are left out. Writes of the other node keep its name; this one begins to count by itself. It gets the mark
+ * too, because the cluster may have deleted those keys since.
  */
 import { existsSync, lstatSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -76,8 +77,8 @@ export function restore(options: RestoreOptions, formerOwner: LogOwner | null): 
     );
   }
   const isSameNode = owner.node === from.owner.node;
-  // The former owner of the directory goes back in time, whoever made the snapshot.
-  const goesBack = isSameNode || owner.node === formerOwner?.node;
+  // Another cluster has deleted none of these keys, but the former owner of the directory still goes back in time.
+  const goesBack = isSameNode || owner.cluster === from.owner.cluster || owner.node === formerOwner?.node;
   const own = new Tables();
   const rows = restoredRows(source.rows(), own, isSameNode, goesBack);
   const head = headFor(owner.node, from.head);

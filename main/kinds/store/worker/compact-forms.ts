@@ -32,11 +32,12 @@ const writesMax = 128;
 const replicate: Form<Body<"REPLICATE">> = {
   kind: "REPLICATE",
   fits: (body) =>
-    fieldsOf(body) === 9 &&
+    fieldsOf(body) === 10 &&
+    body.index !== undefined &&
     fieldsOf(body.state) === 2 &&
     body.state.versions.length <= versionsMax &&
     body.state.versions.every(isPlain),
-  write(out, { request, op, key, state, origin, replicas, n, epoch }) {
+  write(out, { request, op, key, state, origin, replicas, n, epoch, index }) {
     for (const { dot, value, at, tick = 0 } of state.versions) {
       out.name(dot.node);
       out.items.push(dot.counter, value, at, tick);
@@ -49,7 +50,7 @@ const replicate: Form<Body<"REPLICATE">> = {
     out.items.push(key);
     out.clock(state.context);
     out.name(origin);
-    out.items.push(n, epoch);
+    out.items.push(n, epoch, index!);
   },
   read(from) {
     const versions: Version[] = [];
@@ -73,20 +74,27 @@ const replicate: Form<Body<"REPLICATE">> = {
       replicas: replicas.slice(),
       n: from.number(),
       epoch: from.number(),
+      index: from.number(),
     };
   },
 };
 
 const replicateAck: Form<Body<"REPLICATE_ACK">> = {
   kind: "REPLICATE_ACK",
-  fits: (body) => fieldsOf(body) === 4,
-  write(out, { request, op, key }) {
+  fits: (body) => fieldsOf(body) === 5 && body.index !== undefined,
+  write(out, { request, op, key, index }) {
     out.name(op);
-    out.items.push(request, key);
+    out.items.push(request, key, index!);
   },
   read(from) {
     const op = from.name() as DataOperation;
-    return { kind: "REPLICATE_ACK", request: asRequestId(from.text()), op, key: asKey(from.text()) };
+    return {
+      kind: "REPLICATE_ACK",
+      request: asRequestId(from.text()),
+      op,
+      key: asKey(from.text()),
+      index: from.number(),
+    };
   },
 };
 

@@ -55,13 +55,16 @@ export class OutboxEffects implements ReplicationEffects {
   readonly #out: StoreOutbox;
   readonly #destination: (node: NodeId) => Destination;
   readonly #strong: StrongStore;
+  readonly #oldCopy: Parts["oldCopy"];
 
   constructor(
     out: StoreOutbox,
     rare: RarePaths,
     destination: (node: NodeId) => Destination,
     strong: StrongStore,
+    oldCopy: Parts["oldCopy"],
   ) {
+    this.#oldCopy = oldCopy;
     this.rare = rare;
     this.#out = out;
     this.#destination = destination;
@@ -118,7 +121,9 @@ export class OutboxEffects implements ReplicationEffects {
   send(to: NodeId, message: ReplicationMessage, about: About): MessageId {
     const isMarked =
       this.#strong.charter !== null && (message.kind === "TOPOLOGY" || message.kind === "TOPOLOGY_ACK");
-    return this.#out.send(this.#destination(to), isMarked ? { ...message, hasGroups: true } : message, about);
+    const fields = this.#oldCopy.fieldsFor(to, message.kind, this.#out.logIndex);
+    const body = isMarked ? { ...message, hasGroups: true as const } : message;
+    return this.#out.send(this.#destination(to), fields ? { ...body, ...fields } : body, about);
   }
 
   reply(

@@ -27,6 +27,7 @@ import { TombstonePurge } from "../replication/purge.ts";
 import { KeyStore } from "../replication/key-store.ts";
 import { Memory } from "../replication/memory.ts";
 import { MissedPurges } from "../replication/rebalance/missed-purges.ts";
+import { OldCopy } from "../replication/rebalance/old-copy.ts";
 import { Rebalancer } from "../replication/rebalance/rebalancer.ts";
 import { Placements } from "../replication/rebalance/placements.ts";
 import { SeedReports } from "../replication/rebalance/seed-reports.ts";
@@ -66,6 +67,7 @@ export class Parts {
   readonly seeds: Seeds;
   readonly rebalancer: Rebalancer;
   readonly start: Start;
+  readonly oldCopy: OldCopy;
   readonly zoneChanges: ZoneChanges;
   readonly missed: MissedPurges;
   readonly purge: TombstonePurge;
@@ -179,8 +181,24 @@ export class Parts {
     const witnesses = new Witnesses({ ...ring, purges, audience });
     const recovery = { ...ring, quarantine, held, purges, witnesses, writer, audience };
     this.start = new Start({ ...recovery, decision, settings, recorded });
+    this.oldCopy = new OldCopy({
+      ...common,
+      purges,
+      mayBeOld: this.records.get(node) !== undefined && !isEmptied && mark?.lastPurge === undefined,
+      extent:
+        decision.hasLost || isUnflushed
+          ? null
+          : { index: restored.logIndex, counter: clock?.[node] ?? Infinity },
+      audience,
+      now,
+    });
     this.rebalancer = new Rebalancer({
       ...recovery,
+      oldCopy: this.oldCopy,
+      abandonWork: (fx) => {
+        this.coordinator.abandon(fx);
+        this.antiEntropy.abandon(fx);
+      },
       zone,
       zoneChanges: this.zoneChanges,
       handover: this.handover,
@@ -250,6 +268,7 @@ export class Parts {
   get deadline(): TimeMs {
     return Math.min(
       this.coordinator.deadline,
+      this.oldCopy.deadline,
       this.hints.deadline,
       this.handover.deadline,
       this.rebalancer.deadline,

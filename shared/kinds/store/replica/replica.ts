@@ -23,7 +23,7 @@ import type { KeyRanges } from "../replication/anti-entropy/ranges.ts";
 import type { CleanupProgress } from "../replication/cleanup.ts";
 import type { ReplicationEffects } from "../replication/effects.ts";
 import type { HintProgress } from "../replication/hinted-handoff.ts";
-import type { ReplicationMessage } from "../replication/messages.ts";
+import type { DiskFields, ReplicationMessage } from "../replication/messages.ts";
 import type { TopologyView } from "../replication/rebalance/progress.ts";
 import { isCounted } from "../replication/rebalance/records.ts";
 import type { StartReport } from "../replication/rebalance/start.ts";
@@ -142,9 +142,9 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       this.#raftRows,
       cutterEffects(node, this.#out, this.#parts, this.#strong, this.#calls),
     );
-    const { coordinator, store } = this.#parts;
+    const { coordinator, oldCopy, store } = this.#parts;
     const destination = (to: NodeId) => this.#destination(to);
-    this.#replicationEffects = new OutboxEffects(this.#out, rare, destination, this.#strong.store);
+    this.#replicationEffects = new OutboxEffects(this.#out, rare, destination, this.#strong.store, oldCopy);
     this.#membershipEffects = membershipEffects(this.#out, (gone) => {
       // A dead verdict does not say which messages arrived: a node that was only paused may have received them all.
       if (gone !== node) coordinator.unreachable(this.#replicationEffects, gone, []);
@@ -165,8 +165,9 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     if (this.#zoneRefusal !== null) this.#start = null;
     if (!this.#hasLeft && this.#zoneRefusal === null) {
       if (this.#start) this.#begin(this.#start);
-      const { membership } = this.#parts;
+      const { membership, oldCopy } = this.#parts;
       const { incarnation, version } = membership;
+      const { isWaiting } = oldCopy;
       this.#handle(input);
       const isSame = membership.version === version && membership.incarnation === incarnation;
       if (!isSame || !isGossip(input) || this.#leave !== null) this.#partsDeadline = undefined;
@@ -179,6 +180,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       if (membership.version !== this.#membershipVersion) this.#membersChanged();
       this.#leave?.begin();
       while (this.#parts.records.revision !== this.#revision) this.#ringChanged();
+      if (isWaiting) this.#resumeIfChecked();
       if (this.#leave !== null) this.#stopIfOver(this.#leave);
     }
     this.#readiness.update();
@@ -428,6 +430,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       case "unreachable":
         if (gossip) this.#parts.membership.unreachable(now, input.to, this.#membershipEffects);
         if (input.to.node !== null) {
+          this.#parts.oldCopy.unreachable(input.to.node);
           this.#parts.coordinator.unreachable(this.#replicationEffects, input.to.node, input.undelivered);
         }
         break;
@@ -565,6 +568,8 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     this.#envelope = envelope;
     if (kind === "READ" && !rebalancer.mayAnswer(body.epoch)) {
       this.#rare.reached("a read not answered for want of data");
+    } else if (part && !this.#parts.oldCopy.admits(from, body as DiskFields)) {
+      this.#rare.reached("a message from an old copy of a directory");
     } else if (part && missed.bringsOldKeys(from, kind)) {
       this.#rare.reached("old keys of a node that had left");
     } else if (part && part !== rebalancer && this.#parts.start.isAsking && !withoutOwnKeys.has(kind)) {
@@ -598,6 +603,15 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     this.#application.membersChanged(this.#applicationEffects);
     const changed = this.#parts.topology.takeChanged(members);
     if (changed) this.#out.record({ kind: "members", members: changed });
+  }
+
+  /** Requests have waited for a peer to check this node's directory. */
+  #resumeIfChecked(): void {
+    const { oldCopy, coordinator } = this.#parts;
+    oldCopy.tick(this.#out.now);
+    if (oldCopy.isWaiting) return;
+    this.#partsDeadline = undefined;
+    coordinator.checked(this.#replicationEffects);
   }
 
   /** The ring's records have changed. */

@@ -11,6 +11,7 @@ import { isActive } from "../membership/claims.ts";
 import type { Membership } from "../membership/membership.ts";
 import type { Claim, Member } from "../membership/types.ts";
 import type { Rebalancer } from "../replication/rebalance/rebalancer.ts";
+import type { OldCopy } from "../replication/rebalance/old-copy.ts";
 import type { Placements } from "../replication/rebalance/placements.ts";
 import { isStaying, type Records } from "../replication/rebalance/records.ts";
 import type { Start } from "../replication/rebalance/start.ts";
@@ -84,6 +85,7 @@ interface ViewedParts {
   readonly placements: Placements;
   readonly rebalancer: Rebalancer;
   readonly start: Start;
+  readonly oldCopy: OldCopy;
 }
 
 /**
@@ -142,6 +144,14 @@ export class LiveView implements ClusterView {
 
   isAsking(): boolean {
     return this.#parts.start.isAsking;
+  }
+
+  awaitsCheck(): boolean {
+    return this.#parts.oldCopy.isWaiting;
+  }
+
+  mayVote(members: readonly NodeId[]): boolean {
+    return this.#parts.oldCopy.mayVote(members);
   }
 
   holdsKeysBack(): boolean {

@@ -143,6 +143,14 @@ export class AntiEntropy implements ReplicationPart {
     this.#strays.tick(fx);
   }
 
+  /** Gives up all comparisons, because this node's keys may be outdated. */
+  abandon(fx: ReplicationEffects): void {
+    this.#inbox.length = 0;
+    this.#strays.clear();
+    if (this.#exchange?.isOver === false) this.#exchange.giveUp(fx);
+    this.#exchange = null;
+  }
+
   #isPeriodic(): boolean {
     const { config, view } = this.#options;
     return config.antiEntropyInterval > 0 && view.ring.nodes.length > 1;

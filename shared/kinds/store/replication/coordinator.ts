@@ -80,6 +80,8 @@ export class Coordinator implements ReplicationPart {
   readonly #forwarder: Forwarder;
   readonly #early: EarlyRequests;
   readonly #forwarded = new RecentRequests();
+  /** Requests that wait until a peer has checked this node's directory. */
+  readonly #unchecked: ((fx: ReplicationEffects) => void)[] = [];
   #leaving = false;
   #isStopping = false;
 
@@ -111,7 +113,8 @@ export class Coordinator implements ReplicationPart {
   /** True when no request of a client or of another node is under way here. */
   get isIdle(): boolean {
     const isWorking = !this.#writes.isIdle || !this.#reads.isIdle || !this.#forwarder.isIdle;
-    return !isWorking && this.#early.isEmpty && this.#copies.deadline === Infinity;
+    const isWaiting = !this.#early.isEmpty || this.#unchecked.length > 0;
+    return !isWorking && !isWaiting && this.#copies.deadline === Infinity;
   }
 
   /**
@@ -207,6 +210,22 @@ export class Coordinator implements ReplicationPart {
     }
   }
 
+  /** Must be called when the view does not await the check of this node's directory any more. */
+  checked(fx: ReplicationEffects): void {
+    for (const resume of this.#unchecked.splice(0)) resume(fx);
+  }
+
+  /** This node's keys are from an old copy of its directory. A change of the placement must follow. */
+  abandon(fx: ReplicationEffects): void {
+    this.#writes.abandon(fx);
+    this.#reads.forgetAnswers();
+  }
+
+  /** True when the request would take effect before any peer has checked this node's directory (rebalance/old-copy). */
+  #awaitsCheck({ op, quorum }: ClientRequest): boolean {
+    return this.#view.awaitsCheck?.() === true && (op !== "get" || (quorum?.r ?? this.#config.r) <= 1);
+  }
+
   tick(fx: ReplicationEffects): void {
     this.#forwarder.tick(fx);
     this.#copies.tick(fx);
@@ -273,6 +292,7 @@ export class Coordinator implements ReplicationPart {
     const { epoch } = placement;
     const able = this.#ownersAble(placement, request);
     if (coordinator !== this.#node) this.#forwarder.forward(fx, request, about, able, epoch, since);
+    else if (this.#awaitsCheck(request)) this.#unchecked.push((later) => this.#reroute(later, asked));
     else if (able.length > 1 && fx.rare.buggify("a request forwarded by an owner")) {
       const others = able.filter((owner) => owner !== this.#node);
       this.#forwarder.forward(fx, request, about, others, epoch, since);
@@ -375,6 +395,8 @@ export class Coordinator implements ReplicationPart {
   #receiveForward(fx: ReplicationEffects, from: NodeId, message: Message<"FORWARD">, about: About): void {
     const { request, epoch } = message;
     const { id, op, key } = request;
+    if (this.#awaitsCheck(request))
+      return void this.#unchecked.push((later) => this.#receiveForward(later, from, message, about));
     const busy = this.#memory.refusalOfForwarded(request);
     const checked = busy === null ? this.#check(fx, request) : { error: busy };
     if ("error" in checked || this.#isStopping || (this.#leaving && !this.#owns(key, checked.quorum.n))) {

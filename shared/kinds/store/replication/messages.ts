@@ -1,7 +1,7 @@
 /**
  * The messages between replicas. Each part of replication has its own union, and a node passes a message to its part.
  */
-import type { KeyState } from "../../../clock/dotted.ts";
+import type { Dot, KeyState } from "../../../clock/dotted.ts";
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { Key, NodeId, RequestId } from "../../../ids.ts";
 import type { DataOperation } from "../../../node/types.ts";
@@ -17,6 +17,18 @@ export type ReplicationMessage =
   | HintMessage
   | PurgeMessage
   | AntiEntropyMessage;
+
+/** What a message may say about the data directories of its sender and its receiver; see rebalance/old-copy. */
+export interface DiskFields {
+  /** The sender's log index. */
+  readonly index?: number;
+  /** The sender's votes for purges, and its log index at its start, while the receiver has not checked them. */
+  readonly claim?: { readonly votes: number; readonly index?: number };
+  /** The log index that the receiver has reported last. */
+  readonly seen?: number;
+  /** The last write of each actor name of the receiver that the sender holds. */
+  readonly writes?: readonly (readonly [Key, Dot])[];
+}
 
 export type Message<Kind extends ReplicationMessage["kind"]> = Extract<ReplicationMessage, { kind: Kind }>;
 
@@ -48,6 +60,7 @@ type CoordinationMessage =
        * hint.
        */
       readonly hintFor?: NodeId;
+      readonly index?: DiskFields["index"];
     }
   | {
       readonly kind: "REPLICATE_ACK";
@@ -57,6 +70,7 @@ type CoordinationMessage =
       readonly hintFor?: NodeId;
       /** The copy counts only if the coordinator knows these records (./copies). */
       readonly ringVersions?: RingVersions;
+      readonly index?: DiskFields["index"];
     }
   | {
       readonly kind: "READ";
@@ -98,7 +112,7 @@ type HandoverMessage =
   | { readonly kind: "HANDOVER_ACK"; readonly batch: number };
 
 /** Notes about nodes without which something was purged; see rebalance/missed-purges. */
-interface Notes {
+interface Notes extends DiskFields {
   readonly missed?: Readonly<Record<string, number>>;
   /** See rebalance/witnesses. */
   readonly purges?: Purges;
@@ -186,6 +200,8 @@ export type PurgeMessage =
       readonly agreed: readonly Key[];
       /** The keys for which the answering node holds another state. */
       readonly differing: readonly Key[];
+      /** The number of this vote, if any key is agreed. */
+      readonly vote?: number;
       readonly purges?: Purges;
     }
   /** The states of the asking node, for a node that holds others. Former owners of a key do not get its writes. */

@@ -80,6 +80,8 @@ interface Batch {
   /** The keys on which all members have agreed so far. */
   items: readonly KeyDigest[];
   readonly waitingFor: Set<NodeId>;
+  /** The number of each answer among the votes of its member (rebalance/purge-history). */
+  readonly votes: Record<string, number>;
   readonly deadline: TimeMs;
 }
 
@@ -150,6 +152,7 @@ export class TombstonePurge implements ReplicationPart {
         const { batch, members, items } = message;
         const agreed = this.#agreed(fx, members, items);
         if (agreed.length > 0) fx.requireFlush();
+        const vote = agreed.length > 0 && { vote: this.#options.purges.vote(fx) };
         const differing = items.filter(([key, digest]) => this.#isOther(key, digest)).map(([key]) => key);
         fx.send(
           from,
@@ -158,6 +161,7 @@ export class TombstonePurge implements ReplicationPart {
             batch,
             agreed,
             differing,
+            ...vote,
             ...this.#options.purges.wireFields,
           },
           internal,
@@ -168,7 +172,7 @@ export class TombstonePurge implements ReplicationPart {
       case "PRUNE_ANSWER":
         this.#options.purges.learn(fx, message.purges);
         this.#catchUp(fx, from, message.batch, message.differing);
-        this.#answered(fx, from, message.batch, message.agreed);
+        this.#answered(fx, from, message.batch, message.agreed, message.vote);
         break;
       case "CATCH_UP":
         mergeCatchUp(fx, this.#options, from, message.items);
@@ -252,23 +256,24 @@ export class TombstonePurge implements ReplicationPart {
     const number = ++this.#batches;
     const waitingFor = new Set(members.filter((member) => member !== node));
     const deadline = fx.now + config.requestTimeout;
-    this.#batch = { number, purgeKind, members, items, waitingFor, deadline };
+    this.#batch = { number, purgeKind, members, items, waitingFor, votes: {}, deadline };
     for (const member of waitingFor) {
       fx.send(member, { kind: messages[purgeKind].ask, batch: number, members, items }, internal);
     }
     this.#settle(fx);
   }
 
-  #answered(fx: ReplicationEffects, from: NodeId, number: number, agreed: readonly Key[]): void {
+  #answered(fx: ReplicationEffects, from: NodeId, number: number, agreed: readonly Key[], vote = 0): void {
     const batch = this.#batch;
     if (batch?.number !== number || !batch.waitingFor.delete(from)) return;
+    if (vote > 0) batch.votes[from] = vote;
     const both = new Set(agreed);
     batch.items = batch.items.filter(([key]) => both.has(key));
     this.#settle(fx);
   }
 
   #settle(fx: ReplicationEffects): void {
-    const { purgeKind, members, items, waitingFor } = this.#batch!;
+    const { purgeKind, members, items, waitingFor, votes } = this.#batch!;
     if (waitingFor.size > 0 && items.length > 0) return;
     this.#batch = null;
     if (this.#round === null) this.#endRound(fx);
@@ -276,8 +281,9 @@ export class TombstonePurge implements ReplicationPart {
     // If a member has joined, left or become silent since the question, it was not asked or may have learned something
     // new. So nothing is purged.
     if (!this.#areMembers(members) || !this.#mayPurge()) return;
-    const { store, purges: history } = this.#options;
-    const purges = history.after(items.map(([key]) => merge(store.get(key).context, store.purged(key))));
+    const { node, store, purges: history } = this.#options;
+    const contexts = items.map(([key]) => merge(store.get(key).context, store.purged(key)));
+    const purges = history.after(contexts, { ...votes, [node]: history.vote(fx) });
     history.learn(fx, purges);
     fx.requireFlush();
     const go = { kind: messages[purgeKind].go, members, items, purges };
@@ -287,7 +293,7 @@ export class TombstonePurge implements ReplicationPart {
 
   /** The keys that this node does not hold, or holds in exactly this state for long enough. */
   #agreed(fx: ReplicationEffects, members: readonly NodeId[], items: readonly KeyDigest[]): Key[] {
-    if (!this.#areMembers(members)) return [];
+    if (!this.#areMembers(members) || this.#options.view.mayVote?.(members) === false) return [];
     return items
       .filter(([key, digest]) => {
         if (this.#options.hasHint(key)) return false;
@@ -361,6 +367,7 @@ export class TombstonePurge implements ReplicationPart {
   #mayPurge(): boolean {
     const { node, view, missed, config } = this.#options;
     const areAllAlive = view.ring.nodes.every((member) => member === node || view.status(member) === "alive");
+    if (view.mayVote?.(view.ring.nodes) === false) return false;
     return areAllAlive && missed.wouldReachDecommissioned(config);
   }
 }

@@ -14,7 +14,7 @@
  * Source: DeCandia et al. 2007, "Dynamo", §4.5; Attiya, Bar-Noy, Dolev 1995, "Sharing Memory Robustly in
  * Message-Passing Systems", §3 (ABD).
  */
-import type { KeyState } from "../../../clock/dotted.ts";
+import { absentKey, type KeyState } from "../../../clock/dotted.ts";
 import { emptyClock, merge, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { CoordinatorOptions } from "./coordinator-options.ts";
@@ -153,6 +153,12 @@ export class ReadPath {
       this.#ask(fx, read);
       this.#readOwnCopy(fx, read);
     }
+  }
+
+  /** This node's own answers may be outdated. The reads ask again when the placement has changed. */
+  forgetAnswers(): void {
+    for (const read of this.#reads.all())
+      Object.assign(read, { answers: [], state: absentKey, chosen: null, successful: [] });
   }
 
   tick(fx: ReplicationEffects): void {

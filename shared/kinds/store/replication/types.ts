@@ -186,6 +186,8 @@ export interface HeldRow {
 /** The purge history on the disk. 0.9.0 leaves the checksum of the purged keys out. */
 export interface StoredPurges extends Purges {
   readonly checksum?: number;
+  /** How often this node has voted for a purge. */
+  readonly ownVotes?: number;
 }
 
 /** Data that replication stores on the disk besides the log. */
@@ -296,6 +298,10 @@ export interface ClusterView {
   isLeaving?(node: NodeId): boolean;
   /** True while this node asks whether it has missed a purge (rebalance/start). It uses none of its keys meanwhile. */
   isAsking?(): boolean;
+  /** True while no peer has checked that this node's directory is current, and one may soon (rebalance/old-copy). */
+  awaitsCheck?(): boolean;
+  /** False while one of these members has not checked that. */
+  mayVote?(members: readonly NodeId[]): boolean;
   /** True while this node may still take back keys that it owns, so that a resync from it would be incomplete. */
   holdsKeysBack?(): boolean;
   /** The peers for which the resync of `node` is known to wait. */
@@ -344,6 +350,8 @@ export interface Purges {
   readonly lastUnlisted: number;
   /** The contexts of all purged keys, merged. */
   readonly writes: VectorClock;
+  /** For each node, the number of its last vote that has led to a purge. 0.10.7 and earlier count none. */
+  readonly votes?: VectorClock;
   /** Absent in a cluster that never had an unsourced move, and in 0.10.1 and earlier. */
   readonly unsourced?: UnsourcedMoves;
 }

@@ -22,7 +22,7 @@ import type { CoordinatorOptions } from "./coordinator-options.ts";
 import type { ReplicationEffects } from "./effects.ts";
 import { inFlightBytes } from "./in-flight.ts";
 import type { Message, ReplicationMessage } from "./messages.ts";
-import { answer, refused, success, timedOut, tooFewReached } from "./outcomes.ts";
+import { answer, failure, refused, success, timedOut, tooFewReached } from "./outcomes.ts";
 import {
   answerCount,
   copyMessage,
@@ -38,6 +38,9 @@ import { contextNodesMax, refusal } from "./quorum.ts";
 import { unreachableOwners, fallbacksLeft } from "./reach.ts";
 import type { ClientRequest, OperationError } from "./types.ts";
 import { writeVersion } from "./writing.ts";
+
+const onOldCopy = (node: NodeId): string =>
+  `${node} has started on an old copy of its data directory, and is being resynced.`;
 
 export class WritePath {
   readonly #options: CoordinatorOptions;
@@ -60,6 +63,10 @@ export class WritePath {
     const { request, quorum, placement } = start;
     const failed = unreachableOwners(view, node, placement);
     const write = openPending(start, quorum.w, failed, start.since + config.requestTimeout);
+    if (view.isAsking?.() === true) {
+      answer(fx, write, { ok: false, error: refusal("unavailable", onOldCopy(node), placement.owners) });
+      return;
+    }
     if (this.#lacksOwners(write)) {
       fx.rare.reached("a request refused for want of owners");
       answer(fx, write, refused(write));
@@ -132,6 +139,16 @@ export class WritePath {
       this.#broadcast(fx, write);
       for (const owner of write.failed) if (!this.#isHinted(write, owner)) this.#hint(fx, write, owner);
       this.#acknowledgedBy(fx, write, node);
+    }
+  }
+
+  /** The states of the writes in flight may be outdated, and their dots reused, so they are not sent again. */
+  abandon(fx: ReplicationEffects): void {
+    const message = `${onOldCopy(this.#options.node)} The write may have happened; read the key before you try again.`;
+    for (const write of this.#writes.all()) {
+      if (!write.replied) answer(fx, write, failure(write, "quorum_not_met", message));
+      this.#writes.delete(write);
+      this.#options.memory.release(write);
     }
   }
 

@@ -179,8 +179,8 @@ export const storeEvents = {
   "old-data": { keys: number, became: text, ...holdings },
   /**
    * op internal: the node's data directory does not match its actor name or its ring position. The `reasons` are
-   * rebuild, truncate, salvage, restore, lost clock, unflushed and changed ring. `oldKeys` are held back until it has
-   * asked its peers about purges. Further events say whether they are kept or set aside. `isPurgeAssumed`, only in
+   * rebuild, truncate, salvage, restore, old copy, lost clock, unflushed and changed ring. `oldKeys` are held back
+   * until it has asked its peers about purges. Further events say whether they are kept or set aside. `isPurgeAssumed`, only in
    * recordings up to 0.10.7: no peer was able to report purges. `mayLackWrites`: some keys had no other replica to
    * resync from. `hasLostAll`: the node had no intact key either. `isResynced`: the resync is over.
    */

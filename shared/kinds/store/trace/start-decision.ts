@@ -7,6 +7,7 @@ const causes: Readonly<Record<string, string>> = {
   truncate: "with a truncated log",
   salvage: "with gaps in its log",
   restore: "from a backup",
+  "old copy": "on an old copy of its data directory",
   "lost clock": "without its clock",
   unflushed: "after an unclean shutdown with --sync off",
   "changed ring": "with another --n, --virtual-nodes or --zone",

@@ -1,6 +1,6 @@
 /** The operator of a cluster of real nodes, with the single steps of which the manual's procedures consist. */
 import { execFile } from "node:child_process";
-import { globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect } from "vitest";
@@ -193,10 +193,20 @@ export class Operator {
     return file;
   }
 
-  async restore(id: string, file: string): Promise<void> {
-    this.#oracle.read(this.node(id));
+  async restore(id: string, file: string, ...flags: string[]): Promise<void> {
+    if (existsSync(this.node(id).dataDir)) this.#oracle.read(this.node(id));
     this.#isHarmed = true;
-    await lightcone("restore", file, this.node(id).dataDir, "--force");
+    await lightcone("restore", file, this.node(id).dataDir, "--force", ...flags);
+  }
+
+  /** Copies the directory of a stopped node, like `cp -a`. Returns the function that puts the copy back. */
+  copyDirectory(id: string): () => void {
+    const [{ dataDir }, copy] = [this.node(id), this.newBackupPath()];
+    cpSync(dataDir, copy, { recursive: true, preserveTimestamps: true });
+    return () => {
+      this.wipe(id);
+      cpSync(copy, dataDir, { recursive: true, preserveTimestamps: true });
+    };
   }
 
   wipe(id: string): void {

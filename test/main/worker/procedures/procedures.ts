@@ -112,6 +112,33 @@ export const combinable = {
       await operator.clients.during(() => operator.start([id]));
     },
   },
+  "a start on a copy of the directory that is older than a purge": {
+    hasPurges: true,
+    async run(operator, id) {
+      const keys = await operator.clients.create(20);
+      await operator.stop(id);
+      const putBack = operator.copyDirectory(id);
+      await operator.start([id]);
+      await operator.purge(keys);
+      await operator.stop(id);
+      putBack();
+      await operator.clients.during(() => operator.start([id]));
+    },
+  },
+  "the restore of another node's backup into an empty directory": {
+    hasPurges: true,
+    async run(operator, id) {
+      const [keys, other] = [await operator.clients.create(20), operator.others(id)[0]!];
+      await operator.stop(other);
+      const file = operator.backUp(other);
+      await operator.start([other]);
+      await operator.purge(keys);
+      await operator.stop(id);
+      operator.wipe(id);
+      await operator.restore(id, file, `--node-id=${id}`);
+      await operator.clients.during(() => operator.start([id]));
+    },
+  },
   "the restore of all nodes in turn": {
     nodes: 6,
     async run(operator) {

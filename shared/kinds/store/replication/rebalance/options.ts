@@ -1,5 +1,6 @@
 /** The options of the rebalancer and its parts: the node, its view of the ring, and the data that it holds. */
 import type { NodeId } from "../../../../ids.ts";
+import type { ReplicationEffects } from "../effects.ts";
 import type { Handover } from "../handover.ts";
 import type { PartOptions } from "../part.ts";
 import type { Actor } from "../actor.ts";
@@ -7,6 +8,7 @@ import type { MissedPurges } from "./missed-purges.ts";
 import type { Placements } from "./placements.ts";
 import type { Records } from "./records.ts";
 import type { SeedReports } from "./seed-reports.ts";
+import type { OldCopy } from "./old-copy.ts";
 import type { Seeds } from "./seeds.ts";
 import type { PurgeHistory } from "./purge-history.ts";
 import type { Start } from "./start.ts";
@@ -28,6 +30,9 @@ export interface RebalanceOptions extends PartOptions {
   readonly purges: PurgeHistory;
   readonly start: Start;
   readonly witnesses: Witnesses;
+  readonly oldCopy: OldCopy;
+  /** Ends the work in flight that has read this node's keys. */
+  readonly abandonWork: (fx: ReplicationEffects) => void;
   readonly held: HeldRows;
   readonly waits: ResyncWaits;
   readonly writer: Actor;

@@ -5,10 +5,14 @@
  * copy of a folder from before the agreement has a lower number than the cluster. The history also travels with the
  * ring's records, so it outlives the nodes that purged. For nodes that were not members, see ./missed-purges.
  *
+ * A node that crashed after its answer has a lower number too, but its tombstones are safe. To tell the two apart, each
+ * node numbers its votes, and the history has the votes that have led to purges (./old-copy).
+ *
  * It names no keys. But a write that is later than all purged writes of its actor cannot have been purged.
  */
 import type { KeyState } from "../../../../clock/dotted.ts";
-import { emptyClock, merge, type VectorClock } from "../../../../clock/vector-clock.ts";
+import { descends, emptyClock, merge, type VectorClock } from "../../../../clock/vector-clock.ts";
+import type { NodeId } from "../../../../ids.ts";
 import { none } from "../../../../lists.ts";
 import type { ReplicationEffects } from "../effects.ts";
 import type { KeyStore } from "../key-store.ts";
@@ -21,11 +25,13 @@ export class PurgeHistory {
   readonly #purged: KeyStore["purgedKeys"];
   #known: Purges;
   #checksum: number | undefined;
+  #votes: number;
 
-  constructor(purged: KeyStore["purgedKeys"], { checksum, ...known }: StoredPurges = noPurges) {
+  constructor(purged: KeyStore["purgedKeys"], { checksum, ownVotes = 0, ...known }: StoredPurges = noPurges) {
     this.#purged = purged;
     this.#known = known;
     this.#checksum = checksum;
+    this.#votes = ownVotes;
   }
 
   get known(): Purges {
@@ -42,6 +48,29 @@ export class PurgeHistory {
     return this.#known.last;
   }
 
+  /** How often this node has voted for a purge, as far as its disk knows. */
+  get votes(): number {
+    return this.#votes;
+  }
+
+  /** The number of the last vote of `node` that has led to a purge. */
+  votesOf(node: NodeId): number {
+    return this.#known.votes?.[node] ?? 0;
+  }
+
+  /** Returns the number of a new vote. The log must be flushed before that leaves. */
+  vote(fx: ReplicationEffects): number {
+    this.#votes += 1;
+    this.save(fx);
+    return this.#votes;
+  }
+
+  /** `node`, which is this one, continues after the votes that its disk has lost. */
+  catchUpOnVotes(fx: ReplicationEffects, node: NodeId): void {
+    this.#votes = this.votesOf(node);
+    this.save(fx);
+  }
+
   /** See ./unsourced-moves. */
   get unsourced(): readonly UnsourcedMove[] {
     return this.#known.unsourced?.open ?? none;
@@ -51,14 +80,15 @@ export class PurgeHistory {
     return this.last === 0 && this.unsourced.length === 0 ? {} : { purges: this.#known };
   }
 
-  /** The history after a purge of keys with these contexts. */
-  after(contexts: readonly VectorClock[]): Purges {
+  /** The history after a purge of keys with these contexts, for which the members have given these votes. */
+  after(contexts: readonly VectorClock[], votes: VectorClock): Purges {
     const writes = contexts.reduce((all, context) => merge(all, context), this.#known.writes);
     const { unsourced } = this.#known;
     return {
       ...this.#known,
       last: this.last + 1,
       writes,
+      votes: merge(this.#known.votes ?? emptyClock, votes),
       ...(unsourced && { unsourced: allClosed(unsourced) }),
     };
   }
@@ -75,7 +105,8 @@ export class PurgeHistory {
   learn(fx: ReplicationEffects, received: unknown): void {
     if (!isPurges(received)) return;
     const { last, lastUnlisted, writes } = this.#known;
-    const hasMore = Object.entries(received.writes).some(([actor, count]) => count > (writes[actor] ?? 0));
+    const [known, told] = [this.#known.votes ?? emptyClock, received.votes ?? emptyClock];
+    const hasMore = !descends(writes, received.writes) || !descends(known, told);
     const unsourced = mergeUnsourced(this.#known.unsourced, received.unsourced);
     const isKnown = !hasMore && received.last <= last && received.lastUnlisted <= lastUnlisted;
     if (isKnown && unsourced === this.#known.unsourced) return;
@@ -83,6 +114,7 @@ export class PurgeHistory {
       last: Math.max(last, received.last),
       lastUnlisted: Math.max(lastUnlisted, received.lastUnlisted),
       writes: merge(writes, received.writes),
+      ...((this.#known.votes ?? received.votes) && { votes: merge(known, told) }),
       ...(unsourced && { unsourced }),
     };
     this.save(fx);
@@ -91,7 +123,8 @@ export class PurgeHistory {
   /** Must also be called after this node has purged keys. */
   save(fx: ReplicationEffects): void {
     this.#checksum = this.#purged.checksum;
-    fx.record({ kind: "purges", purges: { ...this.#known, checksum: this.#checksum } });
+    const own = { checksum: this.#checksum, ...(this.#votes > 0 && { ownVotes: this.#votes }) };
+    fx.record({ kind: "purges", purges: { ...this.#known, ...own } });
   }
 
   /** False when the purges after the one numbered `since` cannot have been about this key. */
@@ -102,7 +135,8 @@ export class PurgeHistory {
 }
 
 function isPurges(received: unknown): received is Purges {
-  const { last, lastUnlisted, writes } = (received ?? {}) as Partial<Purges>;
+  const { last, lastUnlisted, writes, votes } = (received ?? {}) as Partial<Purges>;
   if (typeof writes !== "object" || writes === null) return false;
-  return [last, lastUnlisted, ...Object.values(writes)].every((count) => Number.isSafeInteger(count));
+  const counts = [last, lastUnlisted, ...Object.values(writes), ...Object.values(votes ?? {})];
+  return counts.every((count) => Number.isSafeInteger(count));
 }

@@ -35,6 +35,7 @@ import { AbandonedJoins, isVeto } from "./abandoned-joins.ts";
 import { Bootstrap } from "./bootstrap.ts";
 import { MoveDriver, type MoveDriverOptions } from "./driver.ts";
 import { disksUnknownToSender, LostData } from "./lost-data.ts";
+import type { Rollback } from "./old-copy.ts";
 import type { RebalanceOptions } from "./options.ts";
 import { describeBlockedJoin, type TopologyView } from "./progress.ts";
 import {
@@ -258,6 +259,7 @@ export class Rebalancer implements ReplicationPart {
       this.#options.witnesses.heard(fx, from, message);
       this.#options.waits.heard(from, message.awaits);
       this.#options.seedReports.heard(from, message.seeds);
+      this.#goBack(fx, this.#options.oldCopy.check(fx, from, message));
     }
     switch (message.kind) {
       case "TOPOLOGY":
@@ -305,6 +307,8 @@ export class Rebalancer implements ReplicationPart {
       default:
         return;
     }
+    // A peer with a newer epoch sends its records next. They may show that this node's disk is old.
+    if (message.kind.startsWith("TOPOLOGY") && epoch <= records.epoch) this.#options.oldCopy.confirmed();
     this.tick(fx);
   }
 
@@ -459,6 +463,8 @@ export class Rebalancer implements ReplicationPart {
       before = this.#own;
     }
     if (isVeto(before, this.#own!)) before = this.#own!;
+    if (this.#own !== before && this.#own!.by === before.node)
+      this.#goBack(fx, this.#options.oldCopy.purgeWithoutVote());
     if (this.#own !== before) return this.#lostData.onNewerRecord(fx);
     const isComing = before.phase === "joining" || isReturning(before);
     if (missed.isOutdated && isComing && !this.#isLeaving) return this.#lostData.rejoin(fx);
@@ -468,6 +474,16 @@ export class Rebalancer implements ReplicationPart {
     const counted = news.filter((record) => isCounted(record) && !wasKnown.has(record.node));
     if (this.#own !== before) this.#lostData.onNewerRecord(fx);
     else this.#bootstrap.met(fx, counted, isWithoutCluster);
+  }
+
+  /** This node has found that it runs on an old copy of its directory. A leave begins again after the resync. */
+  #goBack(fx: ReplicationEffects, rollback: Rollback | null): void {
+    if (rollback === null) return;
+    fx.rare.reached("a start on an old copy of the directory");
+    this.#isLeaving = false;
+    this.#options.abandonWork(fx);
+    this.#options.start.wentBack(fx, rollback);
+    this.#transition(fx, isCounted(this.#own!) ? "rebuilding" : "joining", "lost data");
   }
 
   /** A leave that has waited for the first exchange of records begins now. */

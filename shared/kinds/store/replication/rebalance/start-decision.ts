@@ -19,7 +19,7 @@ export interface RingSettings {
 /** Stays in the folder until the node is refilled, so that a start after a crash goes on with the same work. */
 export interface RefillMark {
   /** Why the node has only a part of its data, or an older state of it. */
-  readonly cause?: LossCause;
+  readonly cause?: LossCause | "old copy";
   /** The number of the last purge that its keys reflect (./purge-history). Absent once it has asked its peers. */
   readonly lastPurge?: number;
   /** After a change of the ring's settings: the number of copies that a write needed before. */
@@ -42,7 +42,7 @@ export interface FolderFacts {
   readonly ring: RingSettings | undefined;
 }
 
-type StartReason = LossCause | "rebuild" | "lost clock" | "unflushed" | "changed ring";
+type StartReason = NonNullable<RefillMark["cause"]> | "rebuild" | "lost clock" | "unflushed" | "changed ring";
 
 export interface StartDecision {
   /** Empty for an ordinary start. */

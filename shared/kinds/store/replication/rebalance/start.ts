@@ -24,6 +24,7 @@ import type { ReplicationEffects } from "../effects.ts";
 import type { PartOptions } from "../part.ts";
 import type { HeldRow, Purges } from "../types.ts";
 import type { Fate, HeldRows } from "./held-rows.ts";
+import type { Rollback } from "./old-copy.ts";
 import type { Placements } from "./placements.ts";
 import type { PurgeHistory } from "./purge-history.ts";
 import type { Quarantine } from "./quarantine.ts";
@@ -171,6 +172,18 @@ export class Start {
       this.#say(fx, { reasons, needsNewName, needsRefill, ...(isHolding && { oldKeys: "held back" }) });
   }
 
+  /** A peer has shown that the directory is an old copy (./old-copy). The node continues as if its start had known. */
+  wentBack(fx: ReplicationEffects, { lastPurge }: Rollback): void {
+    const cause = this.#mark?.cause ?? "old copy";
+    const isAsking = lastPurge !== undefined;
+    this.#keep(fx, { ...(isAsking && { lastPurge }), ...this.#mark, cause });
+    this.#lateAt = fx.now + answerTime;
+    this.#options.writer.startNewActorEpoch(fx);
+    const reasons = [...new Set([...(this.report?.reasons ?? []), cause])];
+    const oldKeys = this.isAsking ? "held back" : "kept";
+    this.#say(fx, { reasons, needsNewName: true, needsRefill: true, oldKeys });
+  }
+
   /**
    * After a change of the ring's settings, a node with all its data returns to its place like one of a whole cluster.
    * Any other only announces its zone.
@@ -313,7 +326,7 @@ export class Start {
     const { decision, witnesses } = this.#options;
     const isAlone = (owners: readonly NodeId[]): boolean =>
       !owners.some((owner) => witnesses.isSource(owner));
-    const isNews = wasResync && decision.hasLost && this.report?.mayLackWrites !== true;
+    const isNews = wasResync && (decision.hasLost || this.hasGoneBack) && this.report?.mayLackWrites !== true;
     if (this.report !== null) this.report = { ...this.report, isResynced: true };
     // A node that has lost its list of members too begins alone. With N > 1, its replicas may still find it.
     const isFinal = wasResync && (this.#options.config.n === 1 || this.#options.records.all.length > 1);

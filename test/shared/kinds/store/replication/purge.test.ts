@@ -49,7 +49,8 @@ describe("a tombstone", () => {
     ]);
     for (const { fx } of household.homes.values()) {
       expect(fx.records).toMatchObject([
-        { kind: "purges", purges: { last: 1, lastUnlisted: 0 } },
+        { kind: "purges", purges: { last: 0, ownVotes: 1 } },
+        { kind: "purges", purges: { last: 1, lastUnlisted: 0, votes: { a: 1, b: 1, c: 1 } } },
         { kind: "forgotten", key },
         { kind: "dropped", key },
         { kind: "purges", purges: { last: 1 } },

@@ -11,7 +11,7 @@ const shapes = {
   "five nodes": { nodes: ["A", "B", "C", "D", "E"], n: 3, r: 2, w: 2 },
   "N = 2": { nodes: ["A", "B", "C", "D", "E"], n: 2, r: 1, w: 1 },
 };
-const harms = ["rebuild", "salvage", "truncate", "power cut"] as const;
+const harms = ["rebuild", "salvage", "truncate", "power cut", "old copy"] as const;
 /** What happens to B and C. "First" means while A is down. */
 const fates = [
   "healthy",
@@ -137,9 +137,10 @@ function scenarioOf({ shape, harm, peers, missesPurge, sequel }: Recovery, seed:
   const { n } = shapes[shape];
   const isCut = harm === "power cut";
   const [before, after] = stepsOfFate(peers);
+  const isCopy = harm === "old copy";
   const damage = [
-    ...(missesPurge ? [{ "old-disk": { node: "A", of: "early" } }] : []),
-    { disk: { node: "A", rot: 1 } },
+    ...(missesPurge || isCopy ? [{ "old-disk": { node: "A", of: missesPurge ? "early" : "late" } }] : []),
+    ...(isCopy ? [] : [{ disk: { node: "A", rot: 1 } }]),
   ];
   // A start flushes the disk, so the power cut takes only the later writes.
   const flush = [{ kill: "A" }, { restart: "A" }];
@@ -152,6 +153,7 @@ function scenarioOf({ shape, harm, peers, missesPurge, sequel }: Recovery, seed:
     missesPurge
       ? { after: "10s", do: { snapshot: "purged" } }
       : { do: [dropping("REPLICATE"), ...puts(lone, 1), { "end-rule": "REPLICATE" }] },
+    ...(isCopy && !missesPurge ? [{ do: [{ snapshot: "late" }, ...puts(["early"], n)] }] : []),
     { do: isCut ? [{ disk: { node: "A", tear: true } }, { kill: "A" }] : [{ kill: "A" }, ...damage] },
     ...(harm === "empty disk" ? [{ do: { wipe: "A" } }] : []),
     ...before,
@@ -175,7 +177,7 @@ function scenarioOf({ shape, harm, peers, missesPurge, sequel }: Recovery, seed:
       ),
     },
   ];
-  const storage = isCut ? { sync: "off" } : harm === "empty disk" ? {} : { recovery: harm };
+  const storage = isCut ? { sync: "off" } : isCopy || harm === "empty disk" ? {} : { recovery: harm };
   const replication = { antiEntropyInterval: "1s", hintLifetime: "2s", tombstoneLifetime: "4s" };
   return { cluster: { ...shapes[shape], virtualNodes: 8, storage, replication }, steps };
 }
@@ -191,10 +193,13 @@ export function expectRecovery(recovery: Recovery, seed: number) {
   expect({ broken, lost }).toEqual({ broken: null, lost: [] });
   expect(outcome.undeleted).toEqual([]);
   // The other two may leave nothing of a disk.
-  if (harm === "rebuild" || harm === "salvage") expect(owed).not.toEqual([]);
   if (harm === "empty disk") expect(owed).toContain("alone=first");
+  if (harm !== "truncate" && harm !== "power cut") expect(owed).not.toEqual([]);
   const hasReplicas = shape !== "N = 1" && (peers === "healthy" || peers === "late");
-  if (hasReplicas || !isWarned) expect(returned).toEqual([]);
+  // No disk shows that the copy is old, and with N = 1 the loss of the others concerns none of its keys.
+  const isUndetectable =
+    harm === "old copy" && shape === "N = 1" && (peers === "wiped" || peers === "replaced first");
+  if (hasReplicas || !(isWarned || isUndetectable)) expect(returned).toEqual([]);
   return outcome;
 }
 

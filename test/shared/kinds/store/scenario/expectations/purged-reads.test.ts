@@ -25,9 +25,11 @@ it("holds when the key reads as absent, or has a later value", () => {
 });
 
 it("is violated when the deleted value returns", () => {
-  const oldDisk = { do: [{ kill: "C" }, { "old-disk": { node: "C", of: "early" } }, { restart: "C" }] };
+  // No peer is left to tell C that its disk is old.
+  const kills = ["A", "B", "C"].map((node) => ({ kill: node }));
+  const oldDisk = { do: [...kills, { "old-disk": { node: "C", of: "early" } }, { restart: "C" }] };
   const early = { do: [put("A", "old"), { snapshot: "early" }] };
-  expect(verdictOn(early, deleted, purged, oldDisk, { after: "5s", do: get("C", 3) })).toMatchObject({
+  expect(verdictOn(early, deleted, purged, oldDisk, { after: "5s", do: get("C", 1) })).toMatchObject({
     verdict: "violated",
     found: expect.stringContaining("went back to an old copy of the disk"),
   });
