@@ -113,10 +113,10 @@ it("a decommission is refused while the node has rows, and fails if it gets some
     "the take-over",
     async () => (await two.request("POST", "/api/v1/raft/take-over")).status === 200,
   );
-  expect((await two.request("POST", path)).status).toBe(200);
   expect(await accounts(two)).toEqual({ ann: 0 });
   await eventually(
     "the row to be replicated",
     async () => "ann" in (await accounts(one, "?consistency=strong")),
   );
+  expect((await two.request("POST", path)).status).toBe(200);
 });
