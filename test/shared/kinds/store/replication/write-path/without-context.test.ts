@@ -146,9 +146,9 @@ it.each<Partial<ClientRequest>>([
   expect(sent(made)).toEqual(["REPLICATE b", "REPLICATE c"]);
 });
 
-describe("a put without a context under a merging strategy", () => {
-  const counting = (): Scene => scene({ conflicts: { "": "counter" } });
+const counting = (): Scene => scene({ conflicts: { "": "counter" } });
 
+describe("a put without a context under a merging strategy", () => {
   it.each<[ConflictStrategy, string]>([
     ["counter", "7"],
     ["set", '["milk"]'],
