@@ -156,5 +156,8 @@ it("loses no write of a wiped node that formed a cluster with its wiped seed, an
   cluster.start("node-3");
   cluster.run(120_000);
   const read = cluster.ask("node-3", { op: "get", key, quorum: { r: 3 } });
-  expect(read.ok && read.result.state.versions.map(({ value }) => value).sort()).toEqual(["new", "v"]);
+  expect(read.ok && read.result.state.versions.map(({ value }) => String(value)).sort()).toEqual([
+    "new",
+    "v",
+  ]);
 });
