@@ -1317,6 +1317,7 @@ export type CommandParams = {
       | { ids?: string[] | undefined; slides?: "16:9" | "4:3" | undefined; mergeDrops?: boolean | undefined }
       | undefined;
     addedSlides?: { slide?: number | undefined; wide?: boolean | undefined } | undefined;
+    wholeRecording?: boolean | undefined;
     view?:
       | {
           event?: number | undefined;

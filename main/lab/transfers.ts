@@ -1,7 +1,6 @@
 /** The commands for exports and imports. A transfer that its window has abandoned ends after a while. */
 import { randomUUID } from "node:crypto";
 import { createReadStream, statSync } from "node:fs";
-import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import type { Handlers } from "../../shared/contract/handlers.ts";
 import { badInput, LabError } from "../../shared/contract/errors.ts";
@@ -112,8 +111,7 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
       transfer.start(async () => {
         const { folder, output } = transfer;
         await sessions.prepare(source, checkLong);
-        // The work needs a copy, because the session may grow or be deleted meanwhile.
-        const session = await sessions.export(source, join(folder, "session"));
+        const session = await sessions.copyInto(source, folder);
         const { notes } = await transfer.run(entry, {
           ...wish,
           kind: "export",

@@ -37,6 +37,7 @@ import { markFolder } from "../files/mark.ts";
 import { disposable } from "../files/with-file.ts";
 import { takeLock } from "../lab/lock.ts";
 import { SessionFile, type SessionMeta } from "../sessions/file.ts";
+import { redactionOf } from "../sessions/redacted.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { setAsideDirectory } from "../storage/set-aside.ts";
@@ -321,10 +322,11 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
     writeFileSync(join(folder, code.file), code.text);
     left.push(code.file);
   }
+  const redaction = redactionOf(rendererDir === undefined ? [] : events, source);
   const page =
     rendererDir === undefined
       ? null
-      : violationPage({ meta, events, source }, verdict, rendererDir, isOnlyReal(record));
+      : violationPage({ meta, events, source }, verdict, rendererDir, isOnlyReal(record), redaction);
   if (page !== null) {
     writeFileSync(join(folder, pageName), page);
     left.push(pageName);
@@ -343,7 +345,12 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
   try {
     if (rendererDir !== undefined) {
       const timeline = page === null ? undefined : pageName;
-      writeReportFile(join(folder, reportName), { ...runPage(report, recorded), timeline }, rendererDir);
+      writeReportFile(
+        join(folder, reportName),
+        { ...runPage(report, recorded), timeline },
+        rendererDir,
+        redaction,
+      );
       reportFile = join(folder, reportName);
       left.push(reportName);
     }

@@ -8,6 +8,7 @@ import { proofIn } from "../../shared/scenario/verdict-events.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import { withDiagramClocks } from "../../shared/trace/diagram/stamps.ts";
 import { excerptOf } from "../../shared/trace/excerpt.ts";
+import { redactionOf } from "../sessions/redacted.ts";
 import { pageOf } from "../transfer/page-file.ts";
 
 type Recording = Required<Pick<WholeSession, "meta" | "source">> & { events: readonly RecordedEvent[] };
@@ -35,6 +36,7 @@ export function violationPage(
   verdict: RunVerdict,
   rendererDir: string,
   mayShorten = false,
+  redaction = redactionOf(whole.events, whole.source),
 ): string | null {
   const failed = verdict.results.filter(
     (result) => result.verdict === "violated" || proofIn(result) !== null,
@@ -45,10 +47,10 @@ export function violationPage(
   if (events.length > pageEventsMax) return null;
   // With the source of a lesson that holds, it would open at the lesson's question.
   const recording = {
-    meta,
-    events,
+    meta: { ...meta, name: redaction.text(meta.name) },
+    events: events.map((event) => redaction.event(event)),
     annotations: noAnnotations,
-    source: source?.holds === true ? null : source,
+    source: source?.holds === true ? null : redaction.source(source),
   };
   return [...pageOf(recording, {}, rendererDir)].join("");
 }

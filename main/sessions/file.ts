@@ -35,6 +35,7 @@ import { type RecordedEvent, type TraceEvent, traceVersion, labLane } from "../.
 import type { SessionIndex } from "../../shared/trace/state/session-index.ts";
 import { type Upgrade, upgradeOf } from "../../shared/trace/upgrade.ts";
 import { rename } from "../files/rename.ts";
+import { disposable } from "../files/with-file.ts";
 import { loadSqlite } from "../storage/sqlite-binary.ts";
 import { endNotes, endOf, openEnd, type SessionEnd } from "./end.ts";
 import { type Loss, FileWatch } from "./file-watch.ts";
@@ -90,6 +91,18 @@ interface Row {
   detail: string | null;
 }
 
+/** What `rewriteTo` changes. */
+interface Rewriting {
+  readonly last: number;
+  /** Gets the share that is done. */
+  readonly pause: (share: number) => Promise<void>;
+  /** The new text of a key of the table `meta`, or null to leave it out. */
+  readonly meta: (key: string, stored: string) => string | null;
+  /** Only events with such a name are parsed, and passed to `event`. Only their detail can change. */
+  readonly concerns: (name: string) => boolean;
+  readonly event: (event: RecordedEvent) => RecordedEvent;
+}
+
 /** Files that belong to a session that was not closed. */
 export const companions = ["-wal", "-shm"];
 /** Readable only by the user who recorded it, because it holds every key and value of the cluster. */
@@ -100,6 +113,8 @@ const walEventsMax = 5_000;
 const checkpointGapMs = 500;
 /** One statement for so many rows takes a third less time than one for each. */
 const rowsAtOnce = 20;
+/** A lab goes on with its other work after so many rows of an export. */
+const rewrittenAtOnce = 2_000;
 /** How long a reader waits while somebody else writes. */
 const busyMs = 5_000;
 
@@ -325,6 +340,8 @@ export class SessionFile {
         "A later version of Lightcone has added slides here: use it to change them.",
       );
     try {
+      // The text of a removed note would otherwise stay in a free page.
+      this.#db.pragma("secure_delete = ON");
       this.#db.transaction(() => {
         if (changesSlides && before.problem !== null) keepDamaged(this.#db, "slides");
         if (this.problemOfNotes !== null) keepDamaged(this.#db, "annotations");
@@ -449,20 +466,61 @@ export class SessionFile {
     return loss;
   }
 
-  /**
-   * Writes a complete copy into one file, page by page, while recording goes on. `path` appears completely or not at
-   * all, and replaces what was there. The copy has the rights of any new file, unless it is `own`.
-   */
-  async copyTo(path: string, meta: SessionMeta, { own = false } = {}): Promise<void> {
+  /** Writes a complete copy for the lab's own use, page by page, while recording goes on. */
+  copyTo(path: string, meta: SessionMeta): Promise<void> {
+    return this.#writeCopy(path, async (unfinished) => {
+      await this.#db.backup(unfinished);
+      using copy = disposable(new Database(unfinished));
+      writeMeta(copy, { id: meta.id, name: meta.name, end: this.#endOfCopy });
+      copy.pragma("journal_mode = DELETE");
+    });
+  }
+
+  /** Writes the rows into a new database. So it has no free pages, in which deleted text could be found. */
+  rewriteTo(path: string, { last, pause, meta, concerns, event }: Rewriting): Promise<void> {
+    return this.#writeCopy(path, async (unfinished) => {
+      using copy = disposable(new Database(unfinished));
+      copy.exec(`PRAGMA journal_mode = MEMORY; BEGIN; ${schema}`);
+      const stored = this.#db.prepare<[], [string, string]>("SELECT key, CAST(value AS TEXT) FROM meta");
+      for (const [key, text] of stored.raw().all()) {
+        const written = key === "end" ? null : meta(key, text);
+        if (written !== null) writeMeta(copy, { [key]: written });
+      }
+      writeMeta(copy, { end: this.#endOfCopy });
+      const rows = this.#db
+        .prepare<[number, number], unknown[]>(
+          `SELECT ${columns.join()} FROM events WHERE id > ? AND id <= ? ORDER BY id`,
+        )
+        .raw();
+      const insert = copy.prepare(`INSERT INTO events VALUES (${columns.map(() => "?").join()})`);
+      const [name, detail] = [columns.indexOf("name"), columns.indexOf("detail")];
+      for (let after = 0; after < last; after += rewrittenAtOnce) {
+        await pause(after / last);
+        for (const row of rows.all(after, Math.min(last, after + rewrittenAtOnce))) {
+          if (row[detail] !== null && concerns(row[name] as string)) {
+            const before = eventOf(
+              Object.fromEntries(columns.map((column, index) => [column, row[index]])) as never,
+            );
+            const changed = event(before);
+            if (changed !== before) row[detail] = JSON.stringify(changed.detail);
+          }
+          insert.run(row);
+        }
+      }
+      copy.exec("COMMIT");
+    });
+  }
+
+  get #endOfCopy(): SessionEnd {
+    return this.#end === "recording" ? "closed" : this.#end;
+  }
+
+  /** `path` appears completely or not at all, and replaces what was there. */
+  async #writeCopy(path: string, write: (unfinished: string) => Promise<void>): Promise<void> {
     const unfinished = `${path}.${randomBytes(4).toString("hex")}.part`;
     try {
-      closeSync(openSync(unfinished, "wx", own ? ownMode : 0o666));
-      await this.#db.backup(unfinished);
-      const copy = new Database(unfinished);
-      const end = this.#end === "recording" ? "closed" : this.#end;
-      writeMeta(copy, { id: meta.id, name: meta.name, end });
-      copy.pragma("journal_mode = DELETE");
-      copy.close();
+      closeSync(openSync(unfinished, "wx", ownMode));
+      await write(unfinished);
       if (this.isChecksumValid) writeChecksum(unfinished);
       rename(unfinished, path);
     } finally {

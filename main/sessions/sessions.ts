@@ -7,6 +7,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { type AnnotationChange, type Annotations, withChange } from "../../shared/contract/annotations.ts";
 import type { CommandParams, CommandResults } from "../../shared/contract/contract.ts";
 import { badInput, LabError } from "../../shared/contract/errors.ts";
@@ -134,7 +135,7 @@ export class Sessions {
     const meta = { ...file.meta, id: newSessionId() };
     makeDirectory(this.#dir);
     try {
-      await file.copyTo(this.#pathOf(meta.id), meta, { own: true });
+      await file.copyTo(this.#pathOf(meta.id), meta);
       const copy = SessionFile.resume(this.#pathOf(meta.id));
       copy.index = file.index;
       return copy;
@@ -311,7 +312,7 @@ export class Sessions {
     const [live] = this.#live;
     if (live === undefined) throw new LabError("wrong_state", "Nothing is being recorded.");
     const meta = this.#newMeta(name);
-    await live.copyTo(this.#pathOf(meta.id), meta, { own: true });
+    await live.copyTo(this.#pathOf(meta.id), meta);
     if (check !== undefined) await this.prepare(meta.id, check);
     return this.open(meta.id);
   }
@@ -380,6 +381,19 @@ export class Sessions {
     return null;
   }
 
+  /** Makes an exact copy in a folder of the lab, for work during which the session may grow or be deleted. Returns its path. */
+  async copyInto(id: string, folder: string): Promise<string> {
+    const [file, path] = [this.#file(id), join(folder, `session${sessionExtension}`)];
+    try {
+      await file.copyTo(path, file.meta);
+    } catch (error) {
+      throw badInput(
+        `The recording cannot be copied to ${folder} (${(error as Error).message}): make room on that disk.`,
+      );
+    }
+    return path;
+  }
+
   /** Replaces only exported sessions, unless `force` is set. Returns the path of the copy. */
   async export(id: string, path: string, force = false): Promise<string> {
     const file = this.#file(id);
@@ -387,7 +401,10 @@ export class Sessions {
     const wanted = path.endsWith(sessionExtension) ? path : path + sessionExtension;
     const target = exportTarget(wanted, this.#dir, force);
     try {
-      await file.copyTo(target, file.meta);
+      const { RedactedSession } = await import("./redacted.ts");
+      // Asking for the file again keeps it open.
+      const pause = () => setImmediate().then(() => void this.#file(id));
+      await (await RedactedSession.of(file, pause)).copyTo(target, pause);
     } catch (error) {
       throw badInput(
         `The recording cannot be written to ${target} (${(error as Error).message}): choose another place.`,

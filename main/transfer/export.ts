@@ -7,6 +7,7 @@ import {
   assertTakesAddedSlides,
   exportFileName,
   exportTitle,
+  isPageOfSlides,
 } from "../../shared/formats/export/added-slides.ts";
 import {
   assertTakesEpisodes,
@@ -18,9 +19,9 @@ import { tikz } from "../../shared/formats/export/tikz.ts";
 import { needsOrder, writers } from "../../shared/formats/export/writers.ts";
 import { type FormatName, isPictureFormat } from "../../shared/formats/export/formats.ts";
 import { bytesText } from "../../shared/text/size.ts";
-import type { SessionFile } from "../sessions/file.ts";
+import type { RedactedSession } from "../sessions/redacted.ts";
 import { pageOf } from "./page-file.ts";
-import { asRecording, readPart } from "./part.ts";
+import { asRecording, readPart, slidesRecording } from "./part.ts";
 import { type Report, writeRecording } from "./recording.ts";
 import { scenarioOf } from "./scenario.ts";
 import { styleIn } from "./viewer.ts";
@@ -32,6 +33,8 @@ export interface ExportWish {
   readonly part: SessionPart;
   readonly episodes?: EpisodesWish | undefined;
   readonly addedSlides?: AddedSlidesWish | undefined;
+  /** A web page of added slides then has all events, and not only those of its slides. */
+  readonly wholeRecording?: boolean | undefined;
   readonly view: PageView;
   readonly rendererDir: string;
   readonly report: Report;
@@ -43,7 +46,7 @@ const bufferBytes = 2 ** 20;
 
 /** The exported file, piece by piece. Throws LabError. */
 export async function piecesOf(
-  session: SessionFile,
+  session: RedactedSession,
   wish: ExportWish,
 ): Promise<Iterable<string | Uint8Array>> {
   const { format, part, report, warn } = wish;
@@ -64,6 +67,13 @@ export async function piecesOf(
       return [packedOf(handout)];
     }
   }
+  if (format === "html" && wish.wholeRecording !== true && isPageOfSlides(session, part)) {
+    if (wish.episodes?.ids !== undefined)
+      throw badInput(
+        "A page of slides has only what they show, and episodes need the whole recording: include it (--whole-recording), or choose no episodes.",
+      );
+    return pageOf(await slidesRecording(session, part, report), {}, wish.rendererDir);
+  }
   if (wish.episodes !== undefined) return episodePiecesOf(session, wish, wish.episodes);
   if (format === "session") throw badInput("A recording file cannot be printed: name a file for it.");
   if (format === "scenario") return [await scenarioOf(session, part, report, warn)];
@@ -82,7 +92,7 @@ export async function piecesOf(
 }
 
 async function episodePiecesOf(
-  session: SessionFile,
+  session: RedactedSession,
   wish: ExportWish,
   choice: EpisodesWish,
 ): Promise<Iterable<string | Uint8Array>> {
@@ -108,10 +118,11 @@ async function episodePiecesOf(
   return files.map(({ content }) => content);
 }
 
-export async function exportTo(path: string, session: SessionFile, wish: ExportWish): Promise<void> {
+export async function exportTo(path: string, session: RedactedSession, wish: ExportWish): Promise<void> {
   const { format, part, report } = wish;
   if (format === "session" && (wish.episodes ?? wish.addedSlides) === undefined) {
-    if (isWholePart(part)) return session.copyTo(path, session.meta);
+    if (isWholePart(part))
+      return session.copyTo(path, (share) => report({ words: "Writing the recording", share }));
     const { recording } = await asRecording(session, await readPart(session, part, false, report), wish);
     return writeRecording(path, recording, report);
   }

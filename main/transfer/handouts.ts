@@ -1,6 +1,7 @@
 /** Makes the slides, pages or diagram of a session, without a browser. It is large, so it is loaded on demand. */
 import type { SessionPart } from "../../shared/contract/transfer.ts";
 import { exportTitle, playedDeckOf, readSlideEvents } from "../../shared/formats/export/added-slides.ts";
+import { notesIn } from "../../shared/formats/export/part.ts";
 import {
   addedHandoutOf,
   diagramHandoutOf,
@@ -16,7 +17,7 @@ import type { Press } from "../../shared/pictures/handouts/press.ts";
 import { addedDeckOf } from "../../shared/pictures/slides/added/deck.ts";
 import { playChanges } from "../../shared/pictures/slides/changes.ts";
 import { deckOf } from "../../shared/pictures/slides/deck.ts";
-import type { SessionFile } from "../sessions/file.ts";
+import type { RedactedSession } from "../sessions/redacted.ts";
 import { readPart } from "./part.ts";
 import type { Report } from "./recording.ts";
 import { systemFonts } from "./system-fonts.ts";
@@ -40,7 +41,7 @@ const pressOf = ({ rendererDir, report }: Host): Press => ({
 
 /** Throws LabError when the part has no events. */
 export async function diagramOfSession(
-  session: SessionFile,
+  session: RedactedSession,
   wish: DiagramHandoutWish & Host & { readonly part: SessionPart },
 ): Promise<Handout> {
   const chosen = await readPart(session, wish.part, true, wish.report);
@@ -49,13 +50,13 @@ export async function diagramOfSession(
     ...chosen,
     title: exportTitle(session.annotations, session.meta.name),
     origin: session.source,
-    notes: session.annotations.notes,
+    notes: notesIn(chosen, session.annotations.notes),
   };
   return diagramHandoutOf(source, wish, pressOf(wish));
 }
 
 export async function pagesOfSession(
-  session: SessionFile,
+  session: RedactedSession,
   episodes: Episodes,
   wish: EpisodesHandoutWish & Host & { readonly hasSlides?: boolean },
 ): Promise<Handout> {
@@ -69,7 +70,10 @@ export async function pagesOfSession(
 }
 
 /** Throws LabError unless the session plays added slides. */
-export async function addedSlidesOfSession(session: SessionFile, wish: HandoutWish & Host): Promise<Handout> {
+export async function addedSlidesOfSession(
+  session: RedactedSession,
+  wish: HandoutWish & Host,
+): Promise<Handout> {
   const [deck, { report }] = [playedDeckOf(session), wish];
   const eventsOf = await readSlideEvents(session, (share) =>
     report({ words: "Reading the recording", share }),
@@ -81,7 +85,7 @@ export async function addedSlidesOfSession(session: SessionFile, wish: HandoutWi
 }
 
 /** For a lesson or a sketch. Throws ScenarioError when its scenario has a mistake. */
-export async function slidesOfSession(session: SessionFile, wish: HandoutWish & Host): Promise<Handout> {
+export async function slidesOfSession(session: RedactedSession, wish: HandoutWish & Host): Promise<Handout> {
   const source = session.source!;
   const { eventLog } = await readPart(session, {}, true, wish.report);
   await wish.report({ words: "Making the slides", share: null });

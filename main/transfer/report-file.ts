@@ -3,13 +3,23 @@ import { lstatSync, readSync, writeFileSync } from "node:fs";
 import { againLines, reportLines } from "../../shared/report/lines.ts";
 import { reportBlock, type ReportPage } from "../../shared/report/types.ts";
 import { markupOf } from "../../shared/text/escape.ts";
+import { mapStrings } from "../../shared/trace/event-texts.ts";
 import { withFile } from "../files/with-file.ts";
+import { redactionOf } from "../sessions/redacted.ts";
 import { block, headOf, openingNote, tailOf } from "./page-frame.ts";
 import { viewerIn } from "./viewer.ts";
 
 const mark = '<meta name="generator" content="Lightcone report">\n';
 
-export function writeReportFile(path: string, page: ReportPage, rendererDir: string): void {
+/** `redaction` is that of the run. A history file has none, because it holds only clients' operations. */
+export function writeReportFile(
+  path: string,
+  original: ReportPage,
+  rendererDir: string,
+  redaction = redactionOf([], null),
+): void {
+  const again = mapStrings(original.again, (text) => redaction.text(text));
+  const page = { ...redaction.prose(original), again };
   const { caveat } = page.again;
   const lines = [...reportLines(page, againLines(page.again)), ...(caveat ? [caveat] : [])].map(markupOf);
   const text = `<noscript><pre style="white-space: pre-wrap">${lines.join("\n")}</pre></noscript>`;

@@ -3,12 +3,12 @@ import { badInput } from "../../shared/contract/errors.ts";
 import type { SessionPart } from "../../shared/contract/transfer.ts";
 import { HandEvents } from "../../shared/formats/saved-scenario/hand-events.ts";
 import { savedScenario } from "../../shared/formats/saved-scenario/saved-scenario.ts";
-import type { SessionFile } from "../sessions/file.ts";
+import type { RedactedSession } from "../sessions/redacted.ts";
 import { batchEvents, type Report } from "./recording.ts";
 
 /** Returns the text of the file. Throws LabError. */
 export async function scenarioOf(
-  session: SessionFile,
+  session: RedactedSession,
   { key, to, load, membership: _membership, ...others }: SessionPart,
   report: Report,
   warn: (sentence: string) => void,

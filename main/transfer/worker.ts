@@ -11,6 +11,7 @@ import { preventExitDeadlock } from "../terminal/exit-deadlock.ts";
 import { exportTo } from "./export.ts";
 import { checkFile, commandOf, usualLimits } from "./history-file.ts";
 import { asSessionFiles, readImport } from "./import.ts";
+import { redacted } from "./part.ts";
 import type { Report } from "./recording.ts";
 import { writeReportFile } from "./report-file.ts";
 import { builtRenderer } from "./viewer.ts";
@@ -56,7 +57,7 @@ async function work(job: TransferJob): Promise<TransferNews> {
   }
   const session = SessionFile.open(job.session, false);
   try {
-    await exportTo(job.output, session, {
+    await exportTo(job.output, await redacted(session, report), {
       ...job,
       rendererDir: builtRenderer,
       report,

@@ -16,7 +16,7 @@ import {
   isInstalledFormat,
   isPictureFormat,
 } from "../../shared/formats/export/formats.ts";
-import { choosePart } from "../../shared/formats/export/part.ts";
+import { choosePart, notesIn } from "../../shared/formats/export/part.ts";
 import { tikz } from "../../shared/formats/export/tikz.ts";
 import { needsOrder, writers } from "../../shared/formats/export/writers.ts";
 import { HandEvents } from "../../shared/formats/saved-scenario/hand-events.ts";
@@ -63,11 +63,12 @@ export async function exportOf(
   }
   if (isPictureFormat(format)) {
     const { printDiagram } = await import("../transfer/press.ts");
+    const chosen = await choosePart(recording, part, true, pause);
     const source = {
-      ...(await choosePart(recording, part, true, pause)),
+      ...chosen,
       title: name,
       origin: recording.source,
-      notes: recording.annotations.notes,
+      notes: notesIn(chosen, recording.annotations.notes),
     };
     const { files, notes } = await printDiagram(source, { format, name, widthCm });
     return { file: new Blob([files[0]!.content as BlobPart]), notes };

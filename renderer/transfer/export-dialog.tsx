@@ -16,6 +16,7 @@ import {
   isPictureFormat,
   slideFormats,
 } from "../../shared/formats/export/formats.ts";
+import { isWholePart } from "../../shared/formats/export/part.ts";
 import { asSentence } from "../../shared/text/phrases.ts";
 import { runCommand } from "../base/commands.ts";
 import { plural } from "../base/format.ts";
@@ -31,7 +32,7 @@ import { hasWrittenSlides, useSlides } from "../slides/store.ts";
 import { AddedSlides, useTitleField } from "./added-slides.tsx";
 import { EpisodeLoader } from "./episode-loader.tsx";
 import { copy, type Delivery, exportSession, save, savesLoad } from "./export.ts";
-import { hasEpisodes, partsOf } from "./parts.ts";
+import { hasEpisodes, type NamedPart, partsOf } from "./parts.ts";
 import { openInPerfetto, perfettoAddress } from "./perfetto.ts";
 import { screenPictures } from "./screen/pictures.ts";
 import { sheetFormats } from "./sheet-formats.ts";
@@ -309,6 +310,7 @@ function useEventChoices(
   const [address, setAddress] = useState(perfettoAddress);
   const [chosenCm, setWidthCm] = useState<number | null>(null);
   const [load, setLoad] = useState(savesLoad);
+  const [isWhole, setWhole] = useState(false);
   const [isWritten, hasSlides] = [useIsWritten(), useAddedSlides().length > 0];
   return (format) => {
     if (format === "scenario")
@@ -327,7 +329,15 @@ function useEventChoices(
     const viewer = /^https?:\/\//.test(address) ? URL.parse(address) : null;
     const holdsSlides = format === "html" || format === "session";
     let hint = "For other parts, select an event, search, or drag over the timeline with Shift.";
-    if (holdsSlides && hasSlides)
+    const isPageOfSlides = format === "html" && hasSlides;
+    const offersWhole = isPageOfSlides && isWholePart(parts[index]!.part);
+    const labelOf = (each: NamedPart): string =>
+      isPageOfSlides && !isWhole && isWholePart(each.part) ? "What the slides show" : each.label;
+    if (offersWhole)
+      hint = isWhole
+        ? "The page has all keys and values."
+        : "The page has only the keys and the time of the slides.";
+    else if (holdsSlides && hasSlides)
       hint = "A part keeps only the slides that it can draw unchanged, and names the others.";
     else if (holdsSlides && hasRecordedSlides())
       hint = `The slides are included only if you export the whole recording with its ${hasHeartbeats ? "heartbeats" : "membership"}.`;
@@ -338,8 +348,9 @@ function useEventChoices(
           hint={hint}
           value={index}
           onChange={({ target }) => choose(Number(target.value))}
-          options={parts.map(({ label }, value) => [value, label])}
+          options={parts.map((each, value) => [value, labelOf(each)])}
         />
+        {offersWhole && <Toggle label="Include the whole recording" checked={isWhole} onChange={setWhole} />}
         <Toggle
           label={hasHeartbeats ? "Include heartbeats" : "Include membership (probes and rumours)"}
           checked={membership}
@@ -370,7 +381,8 @@ function useEventChoices(
         )}
       </>
     );
-    const run = () => exportSession(format, part, save, { widthCm });
+    const run = () =>
+      exportSession(format, part, save, { widthCm, ...(offersWhole && { wholeRecording: isWhole }) });
     if (format !== "html" || isWritten) return { run, fields, actions };
     const below = (
       <AddedSlides onAsk={onAsk}>Without slides, the page starts from what is on screen.</AddedSlides>

@@ -18,7 +18,7 @@ export type Delivery = (file: Blob, name: string) => void | Promise<void>;
 /** The title that the user has given, or else the name of the recording. */
 export const sessionTitle = (): string => useAnnotations.getState().deck.title || sessionName();
 
-type Options = Pick<ExportWish, "widthCm" | "episodes" | "addedSlides">;
+type Options = Pick<ExportWish, "widthCm" | "episodes" | "addedSlides" | "wholeRecording">;
 
 /** One episode alone is named after its row, and one slide after its number. Several pictures are a ZIP file. */
 function exportName(format: FormatName, { episodes: { ids = [] } = {}, addedSlides }: Options): string {

@@ -12,8 +12,8 @@ export const slidesMax = 200;
 export const captionLengthMax = 200;
 export const titleLengthMax = 100;
 export const markedMax = 500;
-/** Of `details`, as JSON. */
-export const detailsLengthMax = 16_000;
+/** Of `details`, as JSON. In an exported page, a slide of the ring has the positions of 5,000 keys. */
+export const detailsLengthMax = 80_000;
 
 const eventId = z.number().int().min(1);
 const slideId = z.string().min(1).max(64);

@@ -172,6 +172,8 @@ export const transferSchemas = {
     episodes: episodesSchema.optional(),
     /** Gives the added slides as PDF, SVG, PNG or TikZ, and several pictures as a ZIP file. With `episodes`, the pages of the PDF include them. */
     addedSlides: addedSlidesSchema.optional(),
+    /** A web page of added slides has only their keys and time, unless this is true. */
+    wholeRecording: z.boolean().optional(),
     view: pageViewSchema.optional(),
   }),
   /** Waits a moment for the end of the work, and says how far it is. Fails if the work has failed. */

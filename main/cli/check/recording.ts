@@ -13,6 +13,7 @@ import { closingEvents } from "../../scenario/run-explanation.ts";
 import { RunFiles, sha256Of } from "../../scenario/run-files.ts";
 import { runFiles } from "../../scenario/run-file-names.ts";
 import { SessionFile } from "../../sessions/file.ts";
+import { redactionOf } from "../../sessions/redacted.ts";
 import { tell } from "../../terminal/print.ts";
 
 /** Of a longer recording only the stored explanations are read, because a check must not run out of memory for its proof. */
@@ -41,10 +42,12 @@ export function withRecording(checked: Checked, file: string): Checked {
       session.last > eventsMax ? closingEvents(session) : [...session.pages()].flat(),
     );
     const ofRun = isOfRun ? resultOfRun(checked, folder) : undefined;
+    // Its steps quote statements and logs, and may go into a page.
+    const redaction = redactionOf([...session.ofLab(["cluster"], 0), ...eventLog.all], session.source);
     return {
       ...checked,
       startMs: timed.startMs ?? estimateStart(checked, eventLog),
-      explanation: explainRefuted(eventLog, checked.verdict, checked.history, ofRun),
+      explanation: redaction.prose(explainRefuted(eventLog, checked.verdict, checked.history, ofRun)),
     };
   } catch (error) {
     tell(`The steps of the nodes are left out: ${messageOf(error)}`);

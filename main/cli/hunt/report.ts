@@ -2,9 +2,14 @@
 import { basename, join } from "node:path";
 import type { Finding, ReportPage, Row, VerdictName } from "../../../shared/report/types.ts";
 import { asSentence, plural } from "../../../shared/text/phrases.ts";
+import type { Redaction } from "../../../shared/formats/export/redaction.ts";
+import { disposable } from "../../files/with-file.ts";
 import type { FailureGroup } from "../../hunt/groups.ts";
 import type { HuntProgress } from "../../hunt/hunt.ts";
 import { runFiles } from "../../scenario/run-file-names.ts";
+import { closingEvents } from "../../scenario/run-explanation.ts";
+import { SessionFile } from "../../sessions/file.ts";
+import { redactionOf } from "../../sessions/redacted.ts";
 import { isTaken, writeReportFile } from "../../transfer/report-file.ts";
 import { builtRenderer } from "../../transfer/viewer.ts";
 import { describeHunt, failedText, needsTexts, printedMax, seedsText } from "./outcome.ts";
@@ -47,6 +52,16 @@ const withProof = (finding: Finding, leading: LeadingFailure | undefined): Findi
     ? { ...finding, explanation: leading.explanation }
     : finding;
 
+/** All runs of a hunt have the same settings, so that of one kept run fits the page. */
+function redactionFor({ leading, groups, folder }: Hunted): Redaction | undefined {
+  const run =
+    leading?.run ?? groups.map(({ example }) => keptRun(folder, example.seed)).find((each) => each !== null);
+  // Somebody may have deleted or damaged it.
+  if (run === undefined || SessionFile.endAt(join(run.folder, runFiles.session)) === null) return undefined;
+  using session = disposable(SessionFile.open(join(run.folder, runFiles.session), false));
+  return redactionOf([...session.ofLab(["cluster"], 0), ...closingEvents(session)], session.source);
+}
+
 /** Returns the path of the page. Null when a file of the user has its name. */
 export function writeHuntReport(hunted: Hunted): string | null {
   const { title, again, verdict, folder, progress, groups } = hunted;
@@ -86,6 +101,6 @@ export function writeHuntReport(hunted: Hunted): string | null {
     findings: [...findings, ...neverTrueFindings(progress)],
     evidence: [covered],
   };
-  writeReportFile(path, page, builtRenderer);
+  writeReportFile(path, page, builtRenderer, redactionFor(hunted));
   return path;
 }

@@ -13,7 +13,7 @@ import { assertTakesEpisodes } from "../../../shared/formats/export/episodes.ts"
 import { isWholePart } from "../../../shared/formats/export/part.ts";
 import { allFormats, type FormatName, isPictureFormat } from "../../../shared/formats/export/formats.ts";
 import { parseDuration } from "../../../shared/text/parse-duration.ts";
-import type { SessionFile } from "../../sessions/file.ts";
+import type { RedactedSession } from "../../sessions/redacted.ts";
 import { Output } from "../../terminal/output.ts";
 import { tell } from "../../terminal/print.ts";
 import { exportTo, piecesOf } from "../../transfer/export.ts";
@@ -39,6 +39,7 @@ interface ExportFlags extends SessionPart, PictureFlags, CodeFlags {
   readonly force?: boolean;
   readonly outline?: boolean;
   readonly unfold?: boolean;
+  readonly wholeRecording?: boolean;
 }
 
 const about = formatNames
@@ -47,7 +48,9 @@ const about = formatNames
 const pictures = `A lesson, a sketch or a recording with added slides gives its slides as pdf, svg and png. Any
 other recording gives a summary and a page for each episode that matters. --diagram, --width and
 every option that chooses a part give one diagram instead, and so does a single svg or png file
-of a recording without slides. A part keeps only the added slides that it can draw unchanged.`;
+of a recording without slides. A part keeps only the added slides that it can draw unchanged.
+A web page of added slides has only their keys and time. Every export hides the secrets of real
+servers and programs, and has relative paths.`;
 
 export function exportCommand(version: string): Command {
   return new ScenarioCommand("export", inputOffer)
@@ -84,6 +87,7 @@ export function exportCommand(version: string): Command {
     .option("--slides", "the episodes as slides instead of pages")
     .option("--slide <number>", "only this slide, counted from 1", wholeNumber(1))
     .option("--wide", "slides in 16:9 instead of 4:3")
+    .option("--whole-recording", "for a web page of added slides: include all keys and events")
     .option("--diagram", "a diagram for a paper, even if the recording has slides")
     .option(
       "--width <length>",
@@ -134,7 +138,7 @@ function printOutline(file: string, flags: ExportFlags, version: string, work: W
 
 /** A web page of a whole session has its episodes, also if none are chosen. */
 async function episodesWish(
-  session: SessionFile,
+  session: RedactedSession,
   { episodes }: ExportFlags,
   isWholePage: boolean,
   work: Work,
@@ -144,7 +148,15 @@ async function episodesWish(
 }
 
 async function run(file: string, flags: ExportFlags, version: string, work: Work): Promise<void> {
-  const { output, force = false, format = formatOf(output), seed, allowCode, ...rest } = flags;
+  const {
+    output,
+    force = false,
+    format = formatOf(output),
+    seed,
+    allowCode,
+    wholeRecording,
+    ...rest
+  } = flags;
   const {
     slide: _slide,
     slides: _slides,
@@ -174,6 +186,7 @@ async function run(file: string, flags: ExportFlags, version: string, work: Work
         format,
         part,
         widthCm: flags.width,
+        wholeRecording,
         episodes: await episodesWish(session, flags, format === "html" && isWholePart(part), work),
         view: {},
         rendererDir: builtRenderer,
@@ -200,6 +213,13 @@ async function run(file: string, flags: ExportFlags, version: string, work: Work
 function assertFitting(format: FormatName, flags: ExportFlags, part: SessionPart): void {
   if (flags.load === true && format !== "scenario")
     throw badInput("--load is only for a scenario: leave it out, or add --output NAME.yaml.");
+  if (flags.wholeRecording === true && format !== "html")
+    throw badInput("--whole-recording is only for a web page: leave it out, or add --output NAME.html.");
+  const { membership: _, ...filters } = part;
+  if (flags.wholeRecording === true && !isWholePart(filters))
+    throw badInput(
+      `--whole-recording asks for all events, and ${diagramOption({}, filters)} for a part: leave out one of them.`,
+    );
   if (flags.episodes !== undefined) assertTakesEpisodes(format, part);
   if (flags.episodes !== undefined && flags.diagram === true)
     throw badInput("--episodes asks for pages, and --diagram for one diagram: leave out one of them.");

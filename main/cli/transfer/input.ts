@@ -5,7 +5,10 @@ import { isSketch } from "../../../shared/formats/import/sketch.ts";
 import { takesRarePaths } from "../../../shared/scenario/rare-paths.ts";
 import { hasScenarioEnding } from "../../../shared/scenario/recognise.ts";
 import { scratchDir } from "../../files/scratch.ts";
+import { disposable } from "../../files/with-file.ts";
 import { SessionFile } from "../../sessions/file.ts";
+import type { RedactedSession } from "../../sessions/redacted.ts";
+import { redacted } from "../../transfer/part.ts";
 import { readScenario } from "../../scenario/read-scenario.ts";
 import { hasRecording, leaveReplay } from "../../scenario/recorded-lesson.ts";
 import { runFiles } from "../../scenario/run-file-names.ts";
@@ -52,11 +55,11 @@ export function inputPath(typed: string): string {
 export async function withSessionOf(
   path: string,
   wish: InputWish,
-  use: (session: SessionFile) => Promise<void>,
+  use: (session: RedactedSession) => Promise<void>,
 ): Promise<void> {
   const open = async (file: string) => {
-    const session = SessionFile.open(resolve(file), true);
-    await use(session).finally(() => session.close());
+    using session = disposable(SessionFile.open(resolve(file), true));
+    await use(await redacted(session, wish.work.report));
   };
   const make = makerOf(path);
   if (wish.seed !== undefined && make !== simulated && make !== replayed)

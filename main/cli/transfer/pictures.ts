@@ -9,7 +9,7 @@ import {
   playsAddedSlides,
 } from "../../../shared/formats/export/added-slides.ts";
 import type { Handout, SheetFormat } from "../../../shared/pictures/handouts/files.ts";
-import type { SessionFile } from "../../sessions/file.ts";
+import type { RedactedSession } from "../../sessions/redacted.ts";
 import { readEpisodes } from "../../transfer/part.ts";
 import { builtRenderer } from "../../transfer/viewer.ts";
 import { idsOf } from "./episodes.ts";
@@ -55,7 +55,7 @@ export function diagramOption(flags: PictureFlags, part: SessionPart): string | 
 }
 
 async function handoutFor(
-  session: SessionFile,
+  session: RedactedSession,
   wish: PicturesOutput,
   isFolder: boolean,
   work: Work,
@@ -93,7 +93,7 @@ async function handoutFor(
 
 /** Returns sentences about what the pictures do not show. No file is written unless all of their names are free. */
 export async function writePictures(
-  session: SessionFile,
+  session: RedactedSession,
   wish: PicturesOutput,
   work: Work,
 ): Promise<readonly string[]> {

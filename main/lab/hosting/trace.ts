@@ -5,6 +5,8 @@
 import { Allowance } from "../../../shared/allowance.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../../../shared/ids.ts";
 import type { Detail, EventOperation, TraceEvent } from "../../../shared/events/event.ts";
+import type { Secrets } from "../../../shared/text/secrets.ts";
+import { mapProse, operationTexts } from "../../../shared/trace/event-texts.ts";
 import { now } from "../../time.ts";
 
 /** In a live lab, a limit grows back in this time. */
@@ -32,7 +34,14 @@ interface Lane {
   seq: number;
 }
 
+function withoutSecrets(event: TraceEvent, secrets: Secrets): TraceEvent {
+  for (const text of operationTexts(event)) if (secrets.hasValue(text)) secrets.spare(text);
+  return mapProse(event, (text) => secrets.hideValues(text));
+}
+
 export abstract class HostTrace<Limit extends string> {
+  /** Their values are hidden in all events, except in the operations of clients. */
+  secrets: Secrets | null = null;
   readonly #emit: (events: readonly TraceEvent[]) => void;
   readonly #allowances: ReadonlyMap<string, Allowance>;
   readonly #marks: Readonly<Record<Limit, LimitMark | null>>;
@@ -63,7 +72,8 @@ export abstract class HostTrace<Limit extends string> {
     if (this.#events.length === 0) return;
     const events = this.#events;
     this.#events = [];
-    this.#emit(events);
+    const { secrets } = this;
+    this.#emit(secrets?.isEmpty === false ? events.map((event) => withoutSecrets(event, secrets)) : events);
   }
 
   /** Takes the amount from the limit. `at` is the time of the event that follows, so that the lane stays in order. */

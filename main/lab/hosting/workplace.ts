@@ -24,6 +24,7 @@ import { join } from "node:path";
 import type { Readable, Writable } from "node:stream";
 import { escapeLine } from "../../../shared/text/escape.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
+import { Secrets } from "../../../shared/text/secrets.ts";
 import { withoutOwnVariables } from "../../terminal/environment.ts";
 import { Guard } from "../processes/guard.ts";
 import { withoutAppImage } from "./app-image.ts";
@@ -55,11 +56,15 @@ interface Streams {
 export interface Spawned extends Streams {
   readonly pid: number;
   readonly tree: ProcessTree;
+  /** Those of its workplace, to be hidden in its output. */
+  readonly secrets: Secrets;
   /** Resolves when the first process has ended, and the others have been killed. */
   readonly exited: Promise<{ code: number | null; signal: string | null; hasLeftProcesses: boolean }>;
 }
 
 export class Workplace {
+  /** The secrets among the variables of its processes. No recording has these variables, so no export could find them. */
+  readonly secrets = new Secrets();
   readonly #prefix: string;
   readonly #token = randomBytes(12).toString("hex");
   /** The programs that run, by their first process, with the wall clock at their start. */
@@ -98,6 +103,8 @@ export class Workplace {
       const mark = `${this.#token}-${(this.#started += 1)}`;
       // The application's own binary needs the libraries of its image.
       const inherited = "ELECTRON_RUN_AS_NODE" in env ? process.env : withoutAppImage(process.env);
+      if (this.#started === 1) this.secrets.addSettings(inherited);
+      this.secrets.addSettings(env);
       const pipes = process.platform === "linux" && !isBrief ? openPipes(folder, mark, account) : null;
       try {
         const sinceMs = Date.now();
@@ -163,7 +170,7 @@ export class Workplace {
     const exited: Spawned["exited"] = new Promise((resolve) =>
       child.once("exit", (code, signal) => resolve(onExit(code, signal))),
     );
-    return { pid, tree, stdin, stdout, stderr, exited };
+    return { pid, tree, secrets: this.secrets, stdin, stdout, stderr, exited };
   }
 
   #watch(): void {

@@ -49,7 +49,7 @@ export function labExperiments(
         await sessions.prepare(from.session, check);
         // The thread needs a copy, because the session may grow or be deleted meanwhile.
         return thread.call("planSession", [
-          await sessions.export(from.session, join(folder, "session")),
+          await sessions.copyInto(from.session, folder),
           { check: false, isMeasured },
         ]);
       }),

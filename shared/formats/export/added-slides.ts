@@ -38,6 +38,10 @@ export const hasWrittenDeck = (source: Source | null): boolean =>
 export const playsAddedSlides = ({ source, annotations }: Annotated): boolean =>
   (annotations.deck?.slides.length ?? 0) > 0 && !hasWrittenDeck(source);
 
+/** Whether a web page has only what the added slides show. A filter is a choice of its own, except that of membership. */
+export const isPageOfSlides = (session: Annotated, part: SessionPart): boolean =>
+  playsAddedSlides(session) && isWholePart({ ...part, membership: true });
+
 /** Throws LabError unless the recording plays added slides. */
 export function playedDeckOf(session: Annotated): AddedDeck {
   if (playsAddedSlides(session)) return session.annotations.deck!;

@@ -105,19 +105,16 @@ describe("a session file", () => {
     });
   });
 
-  it.skipIf(isWindows)(
-    "is its owner's alone; a copy that was exported has the rights of any new file",
-    async () => {
-      const live = sessions.begin("Now");
-      live.append(eventsOf("node-1", 7, 1, 10));
-      const exported = await sessions.export(live.meta.id, join(elsewhere, "exported"));
-      await sessions.save("Kept");
-      sessions.import(exported);
-      for (const name of readdirSync(dir)) expect(statSync(join(dir, name)).mode & 0o777, name).toBe(0o600);
-      expect(statSync(exported).mode & 0o777).toBe(0o666 & ~process.umask());
-      sessions.close();
-    },
-  );
+  it.skipIf(isWindows)("is its owner's alone, and so is an exported copy", async () => {
+    const live = sessions.begin("Now");
+    live.append(eventsOf("node-1", 7, 1, 10));
+    const exported = await sessions.export(live.meta.id, join(elsewhere, "exported"));
+    await sessions.save("Kept");
+    sessions.import(exported);
+    for (const name of readdirSync(dir)) expect(statSync(join(dir, name)).mode & 0o777, name).toBe(0o600);
+    expect(statSync(exported).mode & 0o777).toBe(0o600);
+    sessions.close();
+  });
 
   it("of 0.1.0 opens, and stays as it is", () => {
     const path = join(dir, "old.lightcone");

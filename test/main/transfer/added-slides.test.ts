@@ -289,7 +289,7 @@ describe("slides with pictures", () => {
 
 it("a damaged page keeps only the slides whose events it still has", async () => {
   const { path } = talk("damaged");
-  const page = String(await exported(path, { format: "html" }));
+  const page = String(await exported(path, { format: "html", wholeRecording: true }));
   const text = page.replace(/(?<=<script type="[^"]*-session">)[^<]*/, (packed) => {
     const about = JSON.parse(String(gunzipSync(Buffer.from(packed, "base64")))) as PageAbout;
     const { annotations } = parsePageAnnotations(about.annotations);

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { SessionFile } from "../../../main/sessions/file.ts";
 import { exportTo, type ExportWish } from "../../../main/transfer/export.ts";
 import { asSessionFiles, readImport } from "../../../main/transfer/import.ts";
+import { redacted } from "../../../main/transfer/part.ts";
 import { noAnnotations } from "../../../shared/contract/annotations.ts";
 import type { WholeSession } from "../../../shared/formats/import/session.ts";
 import { asNodeId } from "../../../shared/ids.ts";
@@ -36,7 +37,14 @@ export async function exportFile(
 ): Promise<string> {
   const session = SessionFile.open(from, true);
   try {
-    await exportTo(to, session, { part: {}, view: {}, rendererDir, report, warn: () => undefined, ...wish });
+    await exportTo(to, await redacted(session, report), {
+      part: {},
+      view: {},
+      rendererDir,
+      report,
+      warn: () => undefined,
+      ...wish,
+    });
     return to;
   } finally {
     session.close();

@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { SessionFile } from "../../../main/sessions/file.ts";
+import { redacted } from "../../../main/transfer/part.ts";
 import { scenarioOf } from "../../../main/transfer/scenario.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { eventually, RunningLab } from "../lab/running-lab.ts";
@@ -13,7 +14,7 @@ async function saved(path: string, part = {}) {
   const session = SessionFile.open(path, true);
   const notes: string[] = [];
   try {
-    const text = await scenarioOf(session, part, report, (note) => notes.push(note));
+    const text = await scenarioOf(await redacted(session, report), part, report, (note) => notes.push(note));
     return { notes, ...parseScenario(text, "saved.yaml") };
   } finally {
     session.close();

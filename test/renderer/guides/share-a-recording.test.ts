@@ -1,10 +1,11 @@
 /** docs/guides/share-a-recording.md, step by step, in a lab that the real command has started. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
 import { expect, it, onTestFinished } from "vitest";
+import { readPageFile } from "../../../main/transfer/page-file.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
 import { complaints } from "../../assets/scenarios.ts";
@@ -142,6 +143,19 @@ async function send(page: Page, item: string, folder: string): Promise<string> {
   return join(folder, name);
 }
 
+const eventsOf = (text: string) => readPageFile({ name: "page.html", text }).events.length;
+
+async function sendWholeRecording(page: Page, ofSlides: string): Promise<void> {
+  await openExport(page, "Web page…");
+  await page.getByRole("dialog").getByLabel("Events").focus();
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Space");
+  await page.getByRole("switch", { name: "Include the whole recording", checked: true }).waitFor();
+  expect(eventsOf(String((await exported(page)).bytes))).toBeGreaterThan(
+    eventsOf(readFileSync(ofSlides, "utf8")),
+  );
+}
+
 async function readAsRecipient(page: Page): Promise<void> {
   await conflict(page).click();
   await pictureOf(page).getByText(note).waitFor();
@@ -183,6 +197,7 @@ it.skipIf(isBrowserMissing())("has the results that the guide states", { timeout
 
     await makeAConflict(page);
     const webPage = await send(page, "Web page…", folder);
+    await sendWholeRecording(page, webPage);
     await makeAPdf(page);
     await exportDiagrams(page);
     await saveAScenario(page);

@@ -89,6 +89,7 @@ export class ProgramBackend implements NodeBackend, NodeStarter {
     // The first node starts first, so this is the order of the cluster.
     const nodes = [id, ...peers.map((peer) => asNodeId(peer.id))];
     const host = (this.#host ??= new Host(this.settings, nodes, isRun, this.#options, this.recorder));
+    host.trace.secrets = this.#workplace.secrets;
     const spawned = host.nodes.includes(id)
       ? this.#spawn()
       : Promise.resolve("Programs learn all their nodes from init: start a new cluster with more nodes.");

@@ -29,7 +29,7 @@ export class ProgramOutput {
   readonly #host: Host;
   #wasStuck = false;
 
-  constructor(node: NodeId, { stdout, stderr }: Spawned, host: Host) {
+  constructor(node: NodeId, { stdout, stderr, secrets }: Spawned, host: Host) {
     this.#node = node;
     this.#host = host;
     this.stdout = new LineReader(stdout, messageBytesMax, {
@@ -37,8 +37,8 @@ export class ProgramOutput {
       onLongLine: (head) => this.#complain("endless-line", () => endlessLine(node, head, messageBytesMax)),
     });
     this.stderr = new LineReader(stderr, logLineBytesMax, {
-      onLines: (bytes) => this.#takeLog(bytes.toString()),
-      onLongLine: (head) => this.#takeLog(`${head}…`),
+      onLines: (bytes) => this.#takeLog(secrets.hideValues(bytes.toString())),
+      onLongLine: (head) => this.#takeLog(secrets.hideValues(`${head}…`)),
     });
   }
 

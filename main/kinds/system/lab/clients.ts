@@ -71,7 +71,16 @@ export class Clients {
     this.#underWay.set(end, node);
     void (own?.driver ?? this.#drivers.get(node)!)
       .invoke(node, client, operation, this.#timeoutMsAt(node))
-      .then((outcome) => end(outcome.ok ? outcome : { ...outcome, message: hidePasswords(outcome.message) }));
+      .then((outcome) =>
+        end(
+          outcome.ok
+            ? outcome
+            : {
+                ...outcome,
+                message: hidePasswords(this.#trace.secrets?.hideValues(outcome.message) ?? outcome.message),
+              },
+        ),
+      );
     return promise;
   }
 

@@ -36,7 +36,7 @@ export class Command {
     this.#readers = [spawned.stdout, spawned.stderr].map((stream) => {
       const hidePasswords = passwordHider();
       const take = (text: string) => {
-        const lines = hidePasswords(withoutPassword(plainLines(text), password));
+        const lines = hidePasswords(spawned.secrets.hideValues(withoutPassword(plainLines(text), password)));
         this.#tail.add(lines);
         log.add(name, lines);
       };

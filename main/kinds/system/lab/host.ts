@@ -103,6 +103,8 @@ export class Host {
       isRun,
       limits,
     );
+    this.trace.secrets = this.workplace.secrets;
+    for (const { settings } of this.#parts) this.workplace.secrets.addSettings(settings);
     // A warning would break off a run.
     const notify = (message: string) => void (isRun || tellLab({ kind: "warning", message }));
     this.misbehaviours = new Misbehaviours(this.trace, notify);

@@ -247,7 +247,11 @@ export class Start {
     const result = await this.#parts.launcher.run(this.#node, check, signal);
     const isPrinted = new RegExp(check.prints ?? "", "mu").test(result.stdout);
     if (result.code === 0 && isPrinted) return true;
-    return withoutPassword(say.checkFailed(programOf(check), result, check.prints), this.#host.password);
+    const sentence = withoutPassword(
+      say.checkFailed(programOf(check), result, check.prints),
+      this.#host.password,
+    );
+    return this.#host.workplace.secrets.hideValues(sentence);
   }
 
   async #spawn(planned: PlannedProcess | PlannedSetup): Promise<Command> {

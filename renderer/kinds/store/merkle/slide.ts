@@ -1,17 +1,17 @@
 /** What a slide keeps of the Merkle diff, and the choices that show it again. */
 import type { AddedSlide } from "../../../../shared/contract/added-slides.ts";
 import {
-  boxStates,
   type KeyCard,
   type MerkleDetails,
   merkleDetailsSchema,
   siblingsMax,
+  stateOf,
   type StoredLevel,
 } from "../../../../shared/kinds/store/slides/added/merkle-details.ts";
 import { sentenceLengthMax } from "../../../../shared/kinds/store/slides/added/parts.ts";
 import { numbersOfVersion } from "../../../../shared/kinds/store/trace/decisions/version-numbers.ts";
 import { type Focus, isUnderLoad } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
-import type { Level, TreeNode } from "../../../../shared/kinds/store/trace/divergence/levels.ts";
+import type { Level } from "../../../../shared/kinds/store/trace/divergence/levels.ts";
 import type { Pair } from "../../../../shared/kinds/store/trace/divergence/placement.ts";
 import type { TreePlace } from "../../../../shared/kinds/store/trace/divergence/tree-diff.ts";
 import { dottedCopiesAt } from "../../../../shared/kinds/store/trace/replicas/key-history.ts";
@@ -68,12 +68,6 @@ export function merkleSlideOf(
   };
   const at = Math.min((hashed?.model ?? model).at, eventLog.last);
   return { at, details, caption: `Merkle diff of ${pair.join(" and ")}: ${scene.sentences[0]}` };
-}
-
-function stateOf(box: TreeNode): string {
-  const fits = (state: Partial<TreeNode>): boolean =>
-    Object.entries(state).every(([field, value]) => box[field as keyof TreeNode] === value);
-  return Object.entries(boxStates).find(([, state]) => fits(state))![0];
 }
 
 function storedLevel({ kind, treeNodes, way }: Level, hasDigests: boolean): StoredLevel {

@@ -9,6 +9,7 @@ import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { gapLabels, gapsDuring } from "../../../trace/gaps.ts";
 import { endName, isSketched, laneLines } from "../../../trace/imported/sketched.ts";
 import { captionsOf } from "../../../pictures/part/captions.ts";
+import { isWholePart } from "../part.ts";
 import type { Source } from "../source.ts";
 import { type PartStory, storyOfPart } from "../../../pictures/part/story.ts";
 import { lineLettersMax } from "../labels.ts";
@@ -102,7 +103,7 @@ class GapEdges {
   }
 }
 
-function rowsOf({ eventLog, isWanted, origin = null }: Source, partStory: PartStory): Row[] {
+function rowsOf({ eventLog, isWanted, origin = null, part = {} }: Source, partStory: PartStory): Row[] {
   const [steps, acts] = [new Steps(eventLog, partStory), new Acts(eventLog)];
   const captions = captionsOf(origin, eventLog);
   const placed: Placed[] = [];
@@ -122,9 +123,10 @@ function rowsOf({ eventLog, isWanted, origin = null }: Source, partStory: PartSt
     }
     // One act may change all links, each with an event of its own.
     if (!isLink(item) || !isLink(items[index + 1])) add(event, acts.faultsAt(event));
-    // The actions of a step may be about keys and nodes that were not chosen.
-    if (event.name !== "step" || caption !== undefined || isWanted(event))
-      add(event, acts.captionOf(event, caption));
+    // The actions of a step, and a note, may be about keys and nodes that were not chosen.
+    const isWritten =
+      event.name === "step" || (event.name === "note" && !isWholePart({ ...part, membership: true }));
+    if (!isWritten || caption !== undefined || isWanted(event)) add(event, acts.captionOf(event, caption));
   }
   return withJoinedFaults(withStubs(eventLog, placed)).map(withinLimits);
 }

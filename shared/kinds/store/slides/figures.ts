@@ -1,8 +1,8 @@
 /** The store's figures for slides, by their names in a lesson's file. */
 import type { AddedPictures } from "../../../pictures/slides/added/picture.ts";
-import { merklePicture } from "./added/merkle.ts";
-import { raftPicture } from "./added/raft.ts";
-import { ringPicture } from "./added/ring.ts";
+import { detachMerkle, merklePicture } from "./added/merkle.ts";
+import { detachRaft, raftPicture } from "./added/raft.ts";
+import { detachRing, ringPicture } from "./added/ring.ts";
 import { disksOf } from "./disks.ts";
 import { linksOf } from "./links.ts";
 import { logsOf } from "./logs.ts";
@@ -20,3 +20,5 @@ export const storeFigures = {
 };
 
 export const storePictures: AddedPictures = { merkle: merklePicture, raft: raftPicture, ring: ringPicture };
+
+export const storeDetachments = { merkle: detachMerkle, raft: detachRaft, ring: detachRing };

@@ -158,10 +158,15 @@ function partStoryOf(source: DiagramSource, { stepsMax = Infinity }: DiagramWish
   }
 }
 
-const stepCaptions = (eventLog: EventLog, isDrawn: (event: RecordedEvent) => boolean): Caption[] =>
+const stepCaptions = (
+  { eventLog, isWanted }: DiagramSource,
+  isDrawn: (event: RecordedEvent) => boolean,
+): Caption[] =>
   stepsOf(outlineOf(eventLog)).flatMap((step): Caption[] => {
     const event = eventLog.event(Math.min(...step.row.events));
-    if (event === undefined || !isDrawn(event)) return [];
+    // Its title may name a key that was not chosen.
+    if (event === undefined || !isDrawn(event) || !eventLog.withIds(step.row.events).some(isWanted))
+      return [];
     const parts = [step.row.title, describeStepDecision(eventLog, step)].filter((part) => part !== null);
     return [[event, parts.map((part) => truncated(part, 240)).join(". "), step.number]];
   });
@@ -176,7 +181,7 @@ function captionsIn(source: DiagramSource, partStory: PartStory, { footnotesOf }
   const captions: readonly Caption[] =
     written.length > 0 || source.tell
       ? written.filter(([event]) => isDrawn(event))
-      : stepCaptions(eventLog, isDrawn);
+      : stepCaptions(source, isDrawn);
   const footnotes = (footnotesOf?.(partStory) ?? []).map(([{ events }, text]) => [events[0]!, text] as const);
   return [...captions, ...footnotes].sort(([a], [b]) => timeOrder(a, b));
 }

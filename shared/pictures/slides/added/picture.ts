@@ -16,6 +16,15 @@ export type AddedPicture = (eventLog: EventLog, slide: AddedSlide) => readonly P
 
 export type AddedPictures = Readonly<Record<string, AddedPicture>>;
 
+/**
+ * Makes a slide independent of the keys that it does not show, for a page that has no others. `details` replace its own,
+ * with all that the picture has computed from those keys. `keys` are shown besides the slide's subject.
+ */
+export type Detach = (
+  eventLog: EventLog,
+  slide: AddedSlide,
+) => Pick<AddedSlide, "details"> & { readonly keys?: readonly string[] };
+
 export type SuggestedView = Pick<AddedSlide, "view" | "at" | "details">;
 
 /** The view of a kind of node that shows a row better than the timeline. `at`: the end of the row's time. */

@@ -1,10 +1,13 @@
 /** The pictures of added slides, by the names that recordings store. A name must never change. */
-import { kindPictures } from "../../../kinds/slides.ts";
+import type { AddedSlide } from "../../../contract/added-slides.ts";
+import { entryNamed } from "../../../entries.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
+import { kindDetachments, kindPictures } from "../../../kinds/slides.ts";
 import { clusterPicture } from "./cluster/picture.ts";
 import { logPicture } from "./log/picture.ts";
-import { phasesPicture } from "./phases/picture.ts";
-import { restartPicture } from "./restart/picture.ts";
-import type { AddedPictures } from "./picture.ts";
+import { detachPhases, phasesPicture } from "./phases/picture.ts";
+import { detachRestart, restartPicture } from "./restart/picture.ts";
+import type { AddedPictures, Detach } from "./picture.ts";
 import { timelinePicture } from "./timeline.ts";
 
 export const addedPictures: AddedPictures = {
@@ -16,3 +19,18 @@ export const addedPictures: AddedPictures = {
   phases: phasesPicture,
   restart: restartPicture,
 };
+
+const detachments: Readonly<Record<string, Detach>> = {
+  ...kindDetachments,
+  phases: detachPhases,
+  restart: detachRestart,
+};
+
+/** The slide as it can be drawn without other keys, and the keys that it shows besides its subject. */
+export function detachedSlide(
+  eventLog: EventLog,
+  slide: AddedSlide,
+): { slide: AddedSlide; keys: readonly string[] } {
+  const { details, keys = [] } = entryNamed(detachments, slide.view)?.(eventLog, slide) ?? {};
+  return { slide: details === undefined ? slide : { ...slide, details }, keys };
+}

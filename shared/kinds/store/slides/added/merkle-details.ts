@@ -21,10 +21,16 @@ export const boxStates = {
   u: { verdict: "unknown" },
 } as const satisfies Record<string, Partial<TreeNode>>;
 
+export function stateOf(box: TreeNode): string {
+  const fits = (state: Partial<TreeNode>): boolean =>
+    Object.entries(state).every(([field, value]) => box[field as keyof TreeNode] === value);
+  return Object.entries(boxStates).find(([, state]) => fits(state))![0];
+}
+
 export const siblingsMax = 3;
 
 const count = z.number().int().min(0);
-const hash = z.string().regex(/^[0-9a-f]{0,8}$/);
+const hash = z.string().regex(/^[0-9a-f]{0,32}$/);
 
 const levelSchema = z.object({
   kind: z.enum(["root", "ranges", "branches", "keys"]),
@@ -32,7 +38,8 @@ const levelSchema = z.object({
   way: z.number().int().min(-1),
   /** The boxes whose hashes the shown message carried. */
   carried: z.array(count).optional(),
-  /** Only if the recording has no digests: the names of keys, and the hashes that a comparison has sent. */
+  /** Only if the recording has no digests: the names of keys, and the hashes that are known. */
+  isLeaves: z.boolean().optional(),
   names: z.array(z.string()).optional(),
   hashes: z.array(z.tuple([count, hash, hash])).optional(),
 });

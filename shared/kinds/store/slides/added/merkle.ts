@@ -1,29 +1,69 @@
 /** The picture of an added slide of the Merkle diff: the trees of two nodes along one path, and the key at its end. */
 import type { NodeId } from "../../../../ids.ts";
-import type { AddedPicture } from "../../../../pictures/slides/added/picture.ts";
+import type { AddedPicture, Detach } from "../../../../pictures/slides/added/picture.ts";
 import { nodeTone } from "../../../../pictures/story/tones.ts";
+import type { EventLog } from "../../../../trace/event-log.ts";
 import { modelAt } from "../../../../trace/state/model.ts";
 import type { Level, TreeNode } from "../../trace/divergence/levels.ts";
 import { treeDiffAt, type TreePlace } from "../../trace/divergence/tree-diff.ts";
 import { shownHashes, signs } from "../../trace/divergence/words.ts";
 import { describeLevel, drawDiff } from "./draw-diff.ts";
-import { boxStates, type KeyCard, merkleDetailsSchema, type StoredLevel } from "./merkle-details.ts";
+import {
+  boxStates,
+  type KeyCard,
+  type MerkleDetails,
+  merkleDetailsSchema,
+  stateOf,
+  type StoredLevel,
+} from "./merkle-details.ts";
 import { damaged, panelsOf } from "./parts.ts";
 
-export const merklePicture: AddedPicture = (eventLog, slide) => {
-  const { data: details } = merkleDetailsSchema.safeParse(slide.details);
-  if (details === undefined) return damaged;
-  const { path, sender, sentences, remarks, card } = details;
+/** A sentence says why there are none. */
+function levelsAt(eventLog: EventLog, at: number, details: MerkleDetails): Level[] | string {
+  const { path, sender } = details;
   const pair = details.pair as [NodeId, NodeId];
   const diff =
     path === undefined
       ? null
-      : treeDiffAt(eventLog, modelAt(eventLog, slide.at), pair, () => path as TreePlace | null);
+      : treeDiffAt(eventLog, modelAt(eventLog, at), pair, () => path as TreePlace | null);
   if (diff !== null && "lack" in diff)
     return `The Merkle trees cannot be drawn: this recording lacks the digests of ${diff.node} at that moment.`;
-  const all =
+  return (
     diff?.levels.map((level, depth) => marked(level, details.levels[depth], sender)) ??
-    details.levels.map(storedLevel);
+    details.levels.map((level) => storedLevel(level, sender))
+  );
+}
+
+/** The hashes are those of all keys, so the slide keeps them. It keeps the names of the keys in the open leaf. */
+export const detachMerkle: Detach = (eventLog, slide) => {
+  const { data: details } = merkleDetailsSchema.safeParse(slide.details);
+  if (details === undefined) return {};
+  const { path, ...rest } = details;
+  const [levels, keys] = [
+    levelsAt(eventLog, slide.at, details),
+    details.card ? [path?.key ?? details.card.key] : [],
+  ];
+  if (path === undefined || typeof levels === "string") return { keys };
+  const stored = levels.map(
+    ({ kind, way, treeNodes, isLeaves }: Level & Pick<StoredLevel, "isLeaves">): StoredLevel => ({
+      kind,
+      way,
+      isLeaves,
+      states: treeNodes.map(stateOf).join(""),
+      carried: treeNodes.flatMap(({ carriedFrom }, index) => (carriedFrom === undefined ? [] : index)),
+      hashes: treeNodes.map(({ hashes }, index) => [index, ...shownHashes(hashes!)]),
+      ...(kind === "keys" && { names: treeNodes.map(({ name }) => name) }),
+    }),
+  );
+  return { details: { ...rest, levels: stored }, keys };
+};
+
+export const merklePicture: AddedPicture = (eventLog, slide) => {
+  const { data: details } = merkleDetailsSchema.safeParse(slide.details);
+  if (details === undefined) return damaged;
+  const { sentences, remarks, card } = details;
+  const [pair, all] = [details.pair as [NodeId, NodeId], levelsAt(eventLog, slide.at, details)];
+  if (typeof all === "string") return all;
   // A range that is the only one has the same keys below it as the root.
   const levels = all.filter(({ kind, treeNodes }) => kind !== "ranges" || treeNodes.length > 1);
   const toneOf = (node: string): string => nodeTone(node, eventLog.lanes);
@@ -55,7 +95,10 @@ function marked(level: Level, stored: StoredLevel | undefined, sender: 0 | 1 | u
   return { ...level, treeNodes };
 }
 
-function storedLevel({ kind, states, way, names, hashes }: StoredLevel): Level {
+function storedLevel(
+  { kind, states, way, names, hashes, carried, isLeaves }: StoredLevel,
+  sender: 0 | 1 | undefined,
+): Level {
   const treeNodes = Array.from(states, (_state, index): TreeNode => {
     const sent = hashes?.find(([place]) => place === index);
     return {
@@ -65,9 +108,10 @@ function storedLevel({ kind, states, way, names, hashes }: StoredLevel): Level {
       differing: 0,
       ...stateAt(states, index),
       ...(sent && { hashes: [sent[1], sent[2]] }),
+      ...(sender !== undefined && carried?.includes(index) === true && { carriedFrom: sender }),
     };
   });
-  return { kind, treeNodes, way: way < states.length ? way : -1 };
+  return { kind, treeNodes, way: way < states.length ? way : -1, ...(isLeaves && { isLeaves }) };
 }
 
 /** "16 leaves: 15 are equal, open: 15c4 ≠ 3afc." */

@@ -12,6 +12,8 @@ export const raftDetailsSchema = z.object({
   marked: z.array(z.object({ index: z.number(), term: z.number(), text: sentenceSchema })).max(markedMax),
   /** Whether each cell has its value below its term. */
   hasValues: z.boolean(),
+  /** Those values by "group term index", if the recording lacks their keys. */
+  values: z.record(z.string(), z.string()).optional(),
 });
 
 export const raftDetailsOf = (

@@ -63,6 +63,8 @@ export const ringDetailsSchema = z.object({
   /** The other nodes on the ring of the change. */
   others: z.array(node).max(nodesMax).optional(),
   progress: progressSchema.optional(),
+  /** Those of the stored keys, if the recording lacks these keys. */
+  positions: z.array(z.number()).optional(),
 });
 
 export type RingDetails = z.infer<typeof ringDetailsSchema>;

@@ -1,6 +1,6 @@
 /** The picture of an added slide of the ring: the shares of its nodes, the replicas of a key, or a join or leave. */
 import { asKey } from "../../../../ids.ts";
-import type { AddedPicture } from "../../../../pictures/slides/added/picture.ts";
+import type { AddedPicture, Detach } from "../../../../pictures/slides/added/picture.ts";
 import { nodeTone } from "../../../../pictures/story/tones.ts";
 
 import { modelAt, type SessionModel } from "../../../../trace/state/model.ts";
@@ -50,13 +50,22 @@ export const ringPicture: AddedPicture = (eventLog, slide) => {
   return panelsOf(description, (builder) => drawRingSlide(builder, drawn));
 };
 
+export const detachRing: Detach = (eventLog, slide) => {
+  const { data: details } = ringDetailsSchema.safeParse(slide.details);
+  if (details === undefined) return {};
+  // The walk from a key is drawn without the other keys.
+  if (details.key?.isStrong === false && details.change === undefined) return { keys: [details.key.key] };
+  const positions = details.positions ?? positionsOf(storedKeys(modelAt(eventLog, slide.at)));
+  return { details: { ...details, positions }, keys: details.key ? [details.key.key] : [] };
+};
+
 function subjectIn(model: SessionModel, details: RingDetails): RingSubject | null {
   const { virtualNodes, key, change, others, active = null } = details;
   const cluster = model.replication;
   if (cluster === null || cluster.n < 1 || ringNodes(model).length === 0) return null;
   const ring = ringIn(model, virtualNodes);
   const keys = storedKeys(model);
-  const positions = positionsOf(keys);
+  const positions = details.positions ?? positionsOf(keys);
   const zones = new Map(Object.entries(key?.zones ?? {}));
   const topic =
     change === undefined

@@ -1,7 +1,7 @@
 /** The slide of the view "Requests". */
 import { EventLog } from "../../../../trace/event-log.ts";
 import { chartOf, outlineOf } from "../../../../trace/outline/outline.ts";
-import type { AddedPicture } from "../picture.ts";
+import type { AddedPicture, Detach } from "../picture.ts";
 import { drawPhases } from "./draw.ts";
 import { type PhasesSummary, summaryOf, summarySchema } from "./summary.ts";
 
@@ -23,6 +23,11 @@ function summaryAt(eventLog: EventLog, at: number, row: string | undefined): Pha
   const chosen = outlineOf(past).rows.find(({ id }) => id === row);
   return (chart && summaryOf(chart, chosen?.at)) ?? "No request had finished by this moment.";
 }
+
+export const detachPhases: Detach = (eventLog, { details, at, row }) => {
+  const summary = details ?? summaryAt(eventLog, at, row);
+  return typeof summary === "string" ? {} : { details: { ...summary } };
+};
 
 export const phasesPicture: AddedPicture = (eventLog, { details, at, row }) => {
   const summary =

@@ -9,7 +9,7 @@ import { causalityOf } from "../../../../trace/order/causality.ts";
 import { outlineOf } from "../../../../trace/outline/outline.ts";
 import type { Figure } from "../../types.ts";
 import { describeClockRows } from "../clock-rows.ts";
-import type { AddedPicture } from "../picture.ts";
+import type { AddedPicture, Detach } from "../picture.ts";
 import { accountOf, accountSchema, isStart, type RestartAccount } from "./account.ts";
 import { drawAccount } from "./draw.ts";
 import { describeLane } from "./lane.ts";
@@ -44,6 +44,11 @@ const describe = ({ question, lane, stages }: RestartAccount): string =>
         `${title}. ${text}${clocks ? ` Its clock ${describeClockRows(clocks)}.` : ""}`,
     ),
   ].join(" ");
+
+export const detachRestart: Detach = (eventLog, slide) => {
+  const account = slide.details ?? accountAt(eventLog, slide);
+  return typeof account === "string" ? {} : { details: { ...account } };
+};
 
 export const restartPicture: AddedPicture = (eventLog, slide) => {
   const account =
