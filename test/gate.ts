@@ -27,7 +27,7 @@ export const inProcessFiles: readonly string[] = filesIn({
   "main/electron": "command flags open-work scheme window",
   "main/files": "folder-names installation mark path rename secret-text secrets text watch",
   "main/http": "addressed upgrades",
-  "main/hunt": "auto-shard groups hunt-folder ledger merge real-minimise repeating-plan saw seeds",
+  "main/hunt": "auto-shard code-hash groups hunt-folder ledger merge real-minimise repeating-plan saw seeds",
   "main/kinds": "hosts",
   "main/kinds/algorithm/lab": "settled-events",
   "main/kinds/program/cli": "flags",

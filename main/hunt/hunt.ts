@@ -26,6 +26,8 @@ export interface HuntOptions extends SeedRange, Pick<WorkerSetup, "source"> {
   readonly file: string;
   readonly name: string;
   readonly version: string;
+  /** See ./code-hash. A hunt that is never resumed or merged needs none. */
+  readonly code?: string | undefined;
   /** Folder for the ledger and for the failures. */
   readonly folder: string;
   readonly resume: Resume;
@@ -128,13 +130,13 @@ class Hunt {
 
   constructor(options: HuntOptions) {
     this.#options = options;
-    const { name, version, from, to, shard, file, text, source, array } = options;
+    const { name, version, code, from, to, shard, file, text, source, array } = options;
     const scenario = scenarioHash(text, source);
     this.#ended = new Promise((resolve, reject) => {
       this.#finish = resolve;
       this.#fail = reject;
     });
-    const identity = { scenario, name, version, from, to, shard };
+    const identity = { scenario, code, name, version, from, to, shard };
     this.#ledger = new Ledger(options.folder, identity, options.resume, { file, text, source, array });
     this.#queue = new SeedQueue(options, this.#ledger.batches);
     for (const batch of this.#ledger.batches) this.#count(batch);

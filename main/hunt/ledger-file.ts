@@ -30,6 +30,8 @@ const shardCount = z.int().min(1).max(shardsMax);
 const identitySchema = z.object({
   /** SHA-256 of the scenario's text and of the user's algorithm, in hexadecimal. */
   scenario: z.string(),
+  /** The hash of the user's other code, if the scenario names some: see ./code-hash. */
+  code: z.string().optional(),
   name: z.string(),
   version: z.string(),
   from: whole,

@@ -147,6 +147,15 @@ function earlier(
     throw badInput(
       `${is.file} has changed since the hunt in ${folder} began: start over with --force, or ${elsewhere}.`,
     );
+  const { head } = there;
+  if (
+    head.hunt.version === hunt.version &&
+    head.hunt.scenario === hunt.scenario &&
+    head.hunt.code !== hunt.code
+  )
+    throw badInput(
+      `The code that the scenario runs has changed since the hunt in ${folder} began: start over with --force, or ${elsewhere}.`,
+    );
   const why = difference(there.head.hunt, hunt);
   if (why !== null)
     throw badInput(`${join(folder, ledgerName)} belongs to another hunt (${why}): ${elsewhere}.`);

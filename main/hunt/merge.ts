@@ -134,6 +134,7 @@ function assertSameHunt(one: LedgerContents, other: LedgerContents): void {
       a.name === b.name ? `two texts of the scenario "${a.name}"` : `scenarios "${a.name}" and "${b.name}"`,
     );
   if (a.version !== b.version) refuse(`Lightcone ${a.version} and ${b.version}`);
+  if (a.code !== b.code) refuse("two versions of the code that the scenario runs");
   if (a.from !== b.from || a.to !== b.to) refuse(`seeds ${a.from}..${a.to} and ${b.from}..${b.to}`);
 }
 

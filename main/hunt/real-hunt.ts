@@ -66,9 +66,9 @@ const unjudgedMax = 3;
 
 /** Resolves when all seeds are done, at the first violation if that was requested, or on `signal`. Rejects with LabError. */
 export async function realHunt(options: RealHuntOptions): Promise<HuntProgress> {
-  const { name, version, from, to, shard, file, text, array, folder, resume } = options;
+  const { name, version, code, from, to, shard, file, text, array, folder, resume } = options;
   const source = workloadSourceOf(options.scenario);
-  const identity = { scenario: scenarioHash(text, source), name, version, from, to, shard };
+  const identity = { scenario: scenarioHash(text, source), code, name, version, from, to, shard };
   const ledger = new Ledger(folder, identity, resume, { file, text, source, array });
   try {
     return await new RealHunt(options, ledger).run();

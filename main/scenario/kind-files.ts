@@ -20,7 +20,9 @@ export interface KindFiles {
   /** Finds what else the nodes need, and checks the scenario against it. Nothing runs. Throws ScenarioError. */
   locate?(read: ScenarioText, place: ScenarioPlace): ScenarioText;
   /** The full paths that `locate` has written into a scenario. */
-  pathsOf?(scenario: Scenario): string[];
+  pathsOf?(this: void, scenario: Scenario): string[];
+  /** The full paths of the user's files that its nodes run, if they are not those of `pathsOf`. Some may be no files. */
+  codeOf?(this: void, scenario: Scenario): string[];
   /** The text, with another path in the place of each of those. */
   withPaths?(read: ScenarioText, pathOf: (path: string) => string): string;
   /** Reads a user's file of code that is the kind itself, and travels with the scenario. Throws TextError. */

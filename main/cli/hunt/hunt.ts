@@ -9,6 +9,7 @@ import { Command, Option } from "commander";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { isOnlyReal } from "../../../shared/scenario/only-real.ts";
 import { plural } from "../../../shared/text/phrases.ts";
+import { codeHashOf } from "../../hunt/code-hash.ts";
 import { autoShard, earlierArray, type FoundShard } from "../../hunt/auto-shard.ts";
 import { usableCores } from "../../scenario/cores.ts";
 import type { FailedRun } from "../../scenario/failure/failed-run.ts";
@@ -323,6 +324,7 @@ async function huntNamed(
     file,
     name: scenario.name,
     version,
+    code: codeHashOf(scenario),
     jobs,
     signal,
     resume,

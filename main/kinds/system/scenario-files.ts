@@ -1,13 +1,14 @@
 /** Reads the system file that a scenario of real servers names. */
 import { existsSync } from "node:fs";
+import { dirname, resolve } from "node:path";
 import { LabError } from "../../../shared/contract/errors.ts";
-import type { NamedSystem } from "../../../shared/node/system-file.ts";
+import type { LoadedSystem, NamedSystem } from "../../../shared/node/system-file.ts";
 import { partsOf } from "../../../shared/kinds/system/composition.ts";
 import { infoOf, settingsOf } from "../../../shared/kinds/system/settings.ts";
 import { parseScenario, ScenarioError } from "../../../shared/scenario/parse.ts";
 import { parseText } from "../../../shared/text/settings/document.ts";
 import type { KindFiles, ScenarioText } from "../../scenario/kind-files.ts";
-import { commandsOf, loadSystem } from "./lab/load.ts";
+import { commandsOf, driverOf, loadSystem } from "./lab/load.ts";
 import { isSystemFile } from "../../../shared/text/code-file.ts";
 
 export const systemFiles: KindFiles = {
@@ -21,7 +22,19 @@ export const systemFiles: KindFiles = {
       `${kind} cannot be read: there is no such file. Correct "kind", whose path is relative to the scenario's folder`,
     );
   },
+  codeOf: ({ cluster: { kind = "" } }) =>
+    isSystemFile(kind) ? partsOf(loadSystem(kind)).flatMap(filesOfPart) : [],
 };
+
+/** The system file, and each path in it that begins at its folder, such as a driver or a server's script. */
+function filesOfPart(part: LoadedSystem): string[] {
+  const named = JSON.stringify(part.system).matchAll(/(?:\{here\}|"\.)\/([^"]+)/g);
+  return [
+    part.path,
+    driverOf(part) ?? [],
+    Array.from(named, ([, path]) => resolve(dirname(part.path), path!)),
+  ].flat();
+}
 
 /** Reads the system file, and checks the scenario against it. Nothing runs. */
 function withSystem({ text, scenario }: ScenarioText, name: string): ScenarioText {

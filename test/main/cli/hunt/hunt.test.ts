@@ -138,6 +138,34 @@ describe("lightcone hunt", () => {
     },
   );
 
+  it("neither resumes nor merges seeds that ran before a module was edited", () => {
+    const module =
+      'export default { name: "m", version: 1, tables: [], reducers: {}, queries: {}, migrations: [] };';
+    scenario("m.js", module);
+    const named = scenario("module.yaml", "name: module\ncluster: { nodes: 1, modules: [./m.js] }\n");
+    const shard = (index: number) =>
+      lightcone(
+        "hunt",
+        named,
+        "--seeds=1..2",
+        "--allow-code",
+        "--resume-or-begin",
+        `--shard=${index}/2`,
+        `--out=code/shard-${index}-of-2`,
+      );
+    expect([shard(1).status, shard(1).status]).toEqual([0, 0]);
+    scenario("m.js", `${module}\n// edited`);
+    expect(shard(1)).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining("The code that the scenario runs has changed"),
+    });
+    expect(shard(2).status).toBe(0);
+    expect(lightcone("hunt", "merge", "code")).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining("two versions of the code"),
+    });
+  });
+
   it("does not resume a hunt of version 0.1.0, whose failures still open", () => {
     cpSync(join(import.meta.dirname, "..", "..", "hunt", "old", "hunt"), join(dir, "old"), {
       recursive: true,
