@@ -2,6 +2,7 @@
 import { join, resolve } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { Command, Option } from "commander";
+import { tooLarge } from "../../../shared/formats/import/room.ts";
 import type { SessionInfo } from "../../../shared/contract/state.ts";
 import type { LogSyntax } from "../../../shared/contract/transfer.ts";
 import { plural } from "../../../shared/text/phrases.ts";
@@ -45,7 +46,7 @@ It reads:
 A sketch ends with .sketch. The format of any other file is detected from its content.
 Text and protobuf files may be compressed with gzip or Zstandard.
 Several traces or logs are parts of one run, for example one for each process.
-If an input does not fit into memory, only its beginning is imported.`;
+If an input does not fit into memory, only its beginning is imported, and the exit code is 1.`;
 
 export function importCommand(version: string): Command {
   return new Command("import")
@@ -96,6 +97,7 @@ async function run(paths: readonly string[], flags: ImportFlags, version: string
         : copy(each, outputs[index]!, work));
       work.clear();
       if (session.note !== undefined) tell(session.note);
+      if (each.checked !== null && session.note?.includes(tooLarge) === true) process.exitCode = 1;
       if (flags.json) printJson(session);
       else print(`${session.name}: ${plural(session.events, "event")}, in ${session.path}`);
     }

@@ -41,7 +41,7 @@ function byCommand(...paths: string[]): { code: number | null; events: number; s
 
 function expectBeginning(...paths: string[]): void {
   const { code, events, stderr } = byCommand(...paths);
-  expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringMatching(tooLarge) });
+  expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringMatching(tooLarge) });
   expect(events).toBeGreaterThan(10_000);
 }
 

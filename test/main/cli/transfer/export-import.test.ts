@@ -69,7 +69,8 @@ describe("lightcone", () => {
   it("imports the beginning of an archive that unpacks to gigabytes", async () => {
     const blanks = Array.from<Buffer>({ length: 8_000 }).fill(gzipSync(" ".repeat(2 ** 20)));
     writeFileSync(join(dir, "big.gz"), Buffer.concat([gzipSync('{"node":"a","name":"x"}\n'), ...blanks]));
-    const { stdout, stderr } = await withSmallHeap("import big.gz --data-dir lab");
+    const { code, stdout, stderr } = await withSmallHeap("import big.gz --data-dir lab");
+    expect(code).toBe(1);
     expect(stderr).toContain("big.gz, line 2, column 1: the input is too large for the memory");
     expect(stdout).toMatch(/^big\.gz: 1 event, in lab/);
     expect((await withSmallHeap("sessions --data-dir lab")).stdout).toContain("big.gz");
