@@ -1,6 +1,7 @@
 /** `lightcone snapshot`: takes a snapshot of a node's tables, in its data directory or as a separate file. */
 import { existsSync } from "node:fs";
 import { Command, Option } from "commander";
+import { unappliedWritesOfSoleVoter } from "../../../../shared/kinds/store/strong/unapplied.ts";
 import { withUserModules } from "../../../../shared/kinds/store/tables/modules.ts";
 import { Schema } from "../../../../shared/node/tables/schema.ts";
 import { plural } from "../../../../shared/text/phrases.ts";
@@ -20,6 +21,7 @@ import { databasePath, removeDatabase } from "../../../storage/node-database.ts"
 
 interface SnapshotFlags extends CredentialFlags {
   readonly out?: string;
+  readonly force?: boolean;
   readonly url?: string;
   readonly module?: readonly string[];
 }
@@ -28,6 +30,7 @@ export function snapshotCommand(): Command {
   const command = new Command("snapshot")
     .argument("<data-dir>", "the node's data directory")
     .option("--out <file>", "write it to this file as well, for lightcone restore")
+    .option("--force", "write --out although it lacks the last strong writes of a node that was killed")
     .option("--module <file>", "a module that the node runs with; repeat it for more", typedPaths)
     .addOption(
       new Option("--url <address>", "the running node's address, e.g. localhost:8081").conflicts([
@@ -58,7 +61,11 @@ and replays only the later transactions. A running node takes snapshots automati
 keeps them in its data directory.`;
 
 /** Returns the lines to print. */
-export function snapshotStopped(dataDir: string, { out }: SnapshotFlags, schema: Schema): string[] {
+export function snapshotStopped(
+  dataDir: string,
+  { out, force = false }: SnapshotFlags,
+  schema: Schema,
+): string[] {
   if (isDirectoryInUse(dataDir)) {
     throw new TargetError(
       `A node is running on ${dataDir}: stop it first, or name its address to have it take the snapshot itself, e.g. --url localhost:8081.`,
@@ -77,8 +84,13 @@ export function snapshotStopped(dataDir: string, { out }: SnapshotFlags, schema:
     isUnused = false;
     const lines = [...recovered.lines, ...taken(node, recovered)];
     recovered.log.close();
-    if (out !== undefined) lines.push(exported(node, recovered, out));
-    return lines;
+    if (out === undefined) return lines;
+    const unapplied = unappliedWritesOfSoleVoter(recovered.tables);
+    if (unapplied > 0 && !force)
+      throw new TargetError(
+        `${node.owner.node} was killed before it had applied ${plural(unapplied, "strong write")}, which a restore would lose. Start and stop it, and take the snapshot again. If it cannot start, add --force.`,
+      );
+    return [...lines, exported(node, recovered, out)];
   } finally {
     node.close();
     // A node.db that was made for a refused log would keep the node of that log out.

@@ -24,6 +24,7 @@ import { NodeStore } from "../../../../../main/storage/node-store.ts";
 import { recover } from "../../../../../main/storage/recovery/recover.ts";
 import { restoringFolder } from "../../../../../main/storage/unfinished-restore.ts";
 import { asNodeId } from "../../../../../shared/ids.ts";
+import { raftRow } from "../../../../../shared/kinds/store/strong/rows.ts";
 import { builtInModules } from "../../../../../shared/kinds/store/tables/modules.ts";
 import { Schema } from "../../../../../shared/node/tables/schema.ts";
 import { Tables } from "../../../../../shared/node/tables/tables.ts";
@@ -133,6 +134,26 @@ describe("lightcone snapshot", () => {
     expect(printedFlags(back)).toBe(zone ? ` --zone=${zone}` : "");
     expect(printedFlags(fresh(), "--node-id=node-4")).toBe("");
     expect(started(back).digest).toBe(started(path).digest);
+  });
+
+  it.each([
+    { voters: ["A#1"], applied: 1, isRefused: true },
+    { voters: ["A#1"], applied: 2, isRefused: false },
+    { voters: ["A#1", "B#1", "C#1"], applied: 1, isRefused: false },
+  ])("refuses a backup that lacks a committed strong write: %j", ({ voters, applied, isRefused }) => {
+    const [path, out] = [fresh(), `${fresh()}.snapshot`];
+    const configuration = { voters, outgoing: [], learners: [], isPinned: false };
+    makeDataDirectory(path, 10, [
+      raftRow("state", "member", "A#1"),
+      raftRow("state", "base 0", { index: 1, term: 1, configuration }),
+      raftRow("state", "applied 0", { index: applied, age: 0 }),
+      raftRow("log", "0 2", { term: 1, command: { write: { kind: "put", key: "k", value: "v" } } }),
+    ]);
+    const { status, stderr } = lightcone("snapshot", path, "--out", out);
+    expect([status !== 0, stderr.includes("1 strong write"), !existsSync(out)]).toEqual(
+      Array(3).fill(isRefused),
+    );
+    expect(lightcone("snapshot", path, "--out", `${out}2`, "--force").status).toBe(0);
   });
 
   it("finds the end of the log in a snapshot already, the second time", () => {
