@@ -23,6 +23,7 @@ import {
   queryPath,
   tableRows,
   tablesPath,
+  untilReplicatedAreCurrent,
 } from "./table-routes.ts";
 import {
   gossipMembers,
@@ -65,10 +66,17 @@ const table: Routes<HandlerWith<Service>> = {
   [`${tablesPath}{module}/{table}`]: {
     GET: [
       "read",
-      (service, query, _request, _response, path) => {
+      async (service, query, _request, _response, path) => {
         const limit = readLimit(query.get("limit"), rowsShownMax);
         const page = { from: query.get("from"), to: query.get("to"), limit };
-        return tableRows(service.tables, path, page, isReplicated(path, service, query));
+        const isStrong = isReplicated(path, service, query);
+        if (isStrong)
+          await untilReplicatedAreCurrent(
+            service.tables,
+            service.host,
+            service.subject.options.requestTimeout,
+          );
+        return tableRows(service.tables, path, page, isStrong);
       },
     ],
   },

@@ -2,8 +2,11 @@
  * `GET /api/v1/tables/{module}/{table}` returns committed rows in the order of their keys, one page at a time. `POST
  * /api/v1/query/{module}/{query}` runs a query of a module. Neither changes anything.
  *
- * A query of replicated tables is linearizable. A list of their rows shows what this node has applied.
+ * On replicated tables, both are linearizable.
  */
+import { setTimeout as sleep } from "node:timers/promises";
+import type { LogBase } from "../../../../shared/kinds/store/raft/types.ts";
+import type { Applied } from "../../../../shared/kinds/store/strong/group-disk.ts";
 import { consistencies } from "../../../../shared/kinds/store/replication/session.ts";
 import { isInRange } from "../../../../shared/kinds/store/tables/key-range.ts";
 import type { Module } from "../../../../shared/node/tables/module.ts";
@@ -19,6 +22,8 @@ import { HttpError, unknownRoute } from "../../../worker/http/http.ts";
 
 export const tablesPath = "/api/v1/tables/";
 export const queryPath = "/api/v1/query/";
+
+const savedPollMs = 10;
 
 export interface TableService {
   /** Tables that hold only data that is as durable as the node promises. */
@@ -81,6 +86,23 @@ export function tableRows(
     /** First key of the next page; null when this is the last one. */
     next: within[shown.length]?.key ?? null,
   };
+}
+
+/** Resolves when the tables have every replicated call that was acknowledged before. Rejects with HttpError. */
+export async function untilReplicatedAreCurrent(
+  service: TableService,
+  host: StoreHost,
+  timeoutMs: number,
+): Promise<void> {
+  const { index } = await askStrong(host, { kind: "get", key: "" });
+  const state = (name: string) => service.tables.row("raft", "state", name) as unknown as Applied | LogBase;
+  const deadline = performance.now() + timeoutMs;
+  // Applied rows are saved a little later, and those of a Raft snapshot in slices.
+  while (state("applied 0").index < Math.max(index!, state("base 0").index)) {
+    if (performance.now() > deadline)
+      throw new HttpError("timed_out", "This node has not saved the newest rows in time: try again.");
+    await sleep(savedPollMs);
+  }
 }
 
 /** Throws HttpError. */

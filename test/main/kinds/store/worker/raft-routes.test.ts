@@ -172,3 +172,13 @@ it("keeps every acknowledged write when all nodes are killed under load and one 
   for (const key of acknowledged) expect((await nodes[2]!.get(key)).body["value"]).toBe(key);
   expect((await nodes[2]!.get("s:large")).body["value"]).toHaveLength(2 ** 20);
 });
+
+it("a strong list of rows has every call that was acknowledged before, at any node", async () => {
+  for (let count = 1; count <= 9; count++) {
+    await post(0, "call/counter/increment?consistency=strong", { name: "listed" });
+    const path = "/api/v1/tables/counter/counters?consistency=strong&from=listed&limit=1";
+    expect((await nodes[count % 3]!.request("GET", path)).body["rows"]).toEqual([
+      { key: "listed", row: count },
+    ]);
+  }
+});
