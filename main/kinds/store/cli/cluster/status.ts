@@ -37,10 +37,10 @@ const probeMs = 2_000;
 export const status = (client: NodeClient, progress: Progress): Promise<Report> =>
   progress.follow(async () => {
     const result = await look(client);
-    // Scripts wait for this command before each restart, and a full node needs one.
-    const isGood = result.problems.length === fullNodes(result.members).length;
-    if (!isGood && !progress.isOver) return result.problems[0]!;
-    return { result, lines: linesOf(result), isGood };
+    // A full node needs an operator, so waiting does not help.
+    const isSettled = result.problems.length === fullNodes(result.members).length;
+    if (!isSettled && !progress.isOver) return result.problems[0]!;
+    return { result, lines: linesOf(result), isGood: result.healthy };
   });
 
 async function look(client: NodeClient) {

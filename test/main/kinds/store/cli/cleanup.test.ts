@@ -90,7 +90,7 @@ it("makes room on a full node, which status does not call healthy, and tells sub
   const second = await join("node-2", first, settings);
   const status = clusterCommandInProcess(second, "status", "--wait=1m", "--json");
   const { healthy, problems, members } = JSON.parse(status.stdout);
-  expect([status.code, healthy, (await first.request("GET", "/readyz")).status]).toEqual([0, false, 200]);
+  expect([status.code, healthy, (await first.request("GET", "/readyz")).status]).toEqual([1, false, 200]);
   const { message } = (await first.put("more", "x")).body["error"] as { message: string };
   expect(message).toMatch(/MB of keys that await cleanup.* Run "lightcone cluster cleanup"/);
   expect(problems).toEqual([
