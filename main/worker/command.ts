@@ -97,7 +97,7 @@ Each flag can be set by the environment variable in its brackets; the command li
 true or false, and a flag that may be repeated takes one value per line.
 
 Without a secret, a well-known default is used: it protects nothing, and works on this machine only.
-A node that listens on another address needs its own secret.
+A node that listens on another address needs its own secret, and so does a cluster with access tokens.
 
 Every write that the node acknowledges is in its transaction log, which is replayed at startup. A log in memory is not
 durable: after a restart, the node resyncs from the other nodes. You can change the kind of log or snapshots between

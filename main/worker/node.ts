@@ -2,6 +2,7 @@
  * Assembles a whole node: storage, core, host, network and HTTP. `startNode` either returns a node that serves, or
  * throws with everything undone. It listens first, and answers that it is replaying until its data is loaded.
  */
+import { randomUUID } from "node:crypto";
 import { randomInt } from "node:crypto";
 import type { Server } from "node:http";
 import { asNodeId } from "../../shared/ids.ts";
@@ -26,7 +27,7 @@ import { ConnectionLimit } from "./limits/connections.ts";
 import { inFlight } from "./limits/in-flight.ts";
 import { type NodeStorage, openNodeStorage } from "./node-storage.ts";
 import { nodeTime } from "./node-time.ts";
-import type { NodeOptions } from "./options.ts";
+import { hasTokensWithoutSecret, type NodeOptions } from "./options.ts";
 import { formatAddress, parseAddress } from "./peers/address.ts";
 import type { Identity } from "./peers/handshake.ts";
 import { assertAlone, newInstance } from "./peers/namesake.ts";
@@ -242,7 +243,8 @@ function peersOwner(start: Start, running: () => StartedNode): PeersOwner {
   } = start;
   return {
     identity,
-    secret: options.secret,
+    // Anybody could join with the default secret, and so bypass the tokens.
+    secret: hasTokensWithoutSecret(options) ? randomUUID() : options.secret,
     tls: start.tls,
     kind,
     channels,

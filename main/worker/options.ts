@@ -47,7 +47,7 @@ export const appendListed = (text: string, before: string[]): string[] => [
 ];
 
 /** This secret is public, so it proves nothing: it is accepted for loopback addresses only. */
-export const defaultSecret = "lightcone";
+const defaultSecret = "lightcone";
 
 const said = (input: unknown) => (input === undefined ? "" : `, not ${shown(input)}`);
 
@@ -222,6 +222,13 @@ export const nodeOptions = z
   });
 
 export type NodeOptions = z.infer<typeof nodeOptions>;
+
+/** Such a node runs alone: it accepts no peers. */
+export const hasTokensWithoutSecret = ({
+  tokensFile,
+  secret,
+}: Pick<NodeOptions, "tokensFile" | "secret">): boolean =>
+  tokensFile !== undefined && secret === defaultSecret;
 
 /** Missing options take their defaults. Throws OptionsError. */
 export function parseOptions<Options>(schema: z.ZodType<Options>, given: TypedFlags): Options {

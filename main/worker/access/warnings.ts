@@ -1,5 +1,5 @@
 /** The warnings of a starting node about what its options leave open. */
-import { defaultSecret, type NodeOptions } from "../options.ts";
+import { hasTokensWithoutSecret, type NodeOptions } from "../options.ts";
 import { isLoopback } from "../peers/address.ts";
 
 type Protection = Pick<NodeOptions, "host" | "httpPublic" | "tokensFile" | "tlsCert" | "secret">;
@@ -15,10 +15,13 @@ export function accessWarnings({ host, httpPublic, tokensFile, tlsCert, secret }
       `This node listens on ${host} without TLS, so access tokens travel in plain text. Start it with --tls-cert and --tls-key.`,
     );
   }
-  if (secret.length < secretCharsMin) {
-    const weak = secret === defaultSecret ? "is the well-known default" : "is short enough to be guessed";
+  if (hasTokensWithoutSecret({ tokensFile, secret })) {
     warnings.push(
-      `The cluster's secret ${weak}, and whoever has it can join as a node without an access token. Put the output of "openssl rand -hex 32" into a --secret-file.`,
+      "This node has access tokens but no secret, so it accepts no other nodes. For a cluster, give all nodes a --secret-file.",
+    );
+  } else if (secret.length < secretCharsMin) {
+    warnings.push(
+      `The cluster's secret is short enough to be guessed, and whoever has it can join as a node without an access token. Put the output of "openssl rand -hex 32" into a --secret-file.`,
     );
   }
   return warnings;

@@ -32,6 +32,8 @@ const ask = (node: TestNode, path: string) => node.request("GET", path, undefine
 const refusal = (addresses: string[], given?: string) =>
   lab.refusal("cluster.join", { addresses, token: given });
 
+const withSecret = { LIGHTCONE_SECRET: "the secret of a cluster with tokens" };
+
 const setup = sharedSetup(
   async () => {
     cluster = new TestCluster();
@@ -46,7 +48,7 @@ const setup = sharedSetup(
           "--allow-faults",
           ...(index === 0 ? [] : [`--seed-node=127.0.0.1:${ports[0]}`]),
         ],
-        env: clockAhead(offsets[index]!),
+        env: { ...clockAhead(offsets[index]!), ...withSecret },
       }),
     );
     await Promise.all(nodes.map((node) => node.ready()));
@@ -273,7 +275,7 @@ describe("when the first node is killed", () => {
       patient,
       `--seed-node=${nodes[1]!.address}`,
     ];
-    nodes[0] = await cluster.start("node-1", { flags, env: clockAhead(-600_000) });
+    nodes[0] = await cluster.start("node-1", { flags, env: { ...clockAhead(-600_000), ...withSecret } });
     await lab.until(allRunning);
     await eventually(() =>
       expect(lab.actsOn("node-1").slice(-3)).toEqual(["disconnected", "connected", "gap"]),

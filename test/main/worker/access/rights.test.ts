@@ -44,8 +44,16 @@ beforeAll(async () => {
 afterAll(() => cluster.end());
 
 it("a node warns at its start of what its options leave open", () => {
-  expect(nodes.register.said).toContain("The cluster's secret is the well-known default");
+  expect(nodes.register.said).toContain("has access tokens but no secret");
   expect(nodes.store.said).not.toContain("secret");
+});
+
+it("nobody bypasses the tokens by joining with the default secret", async () => {
+  const guarded = await cluster.start("guarded", { flags: [`--tokens-file=${file}`] });
+  const stranger = await cluster.start("stranger", { flags: [`--seed-node=${guarded.address}`] });
+  await expect.poll(() => stranger.said, { timeout: 30_000 }).toContain("does not know the cluster's secret");
+  expect(Object.keys(await stranger.beliefs())).toEqual(["stranger"]);
+  await Promise.all([guarded, stranger].map((each) => each.signal("SIGKILL")));
 });
 
 /** The manual's table: the right of each request that is not a GET. */

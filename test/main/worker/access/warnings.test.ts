@@ -12,7 +12,7 @@ it.each([
   [open, [/without access tokens, so it serves only clients on its own machine/]],
   [{ ...open, httpPublic: true, tlsCert: "tls.crt" }, [/without access tokens, so anybody/]],
   [{ ...open, tokensFile: "tokens" }, [/travel in plain text/]],
-  [{ ...local, tokensFile: "tokens", secret: "lightcone" }, [/is the well-known default/]],
+  [{ ...local, tokensFile: "tokens", secret: "lightcone" }, [/accepts no other nodes/]],
   [{ ...open, tokensFile: "tokens", secret: "hunter2" }, [/plain text/, /short enough to be guessed/]],
 ])("a node with %j warns of %s", (options, warnings) => {
   expect(accessWarnings(options)).toEqual(warnings.map((warning) => expect.stringMatching(warning)));
