@@ -198,11 +198,11 @@ export const startCores: readonly BrokenCore[] = [
   },
   {
     name: "old-copy-is-believed",
-    rule: "a peer drops the messages of a node whose disk lacks a vote",
+    rule: "a peer drops the messages of a node whose disk it knows to be old",
     edits: [
       {
         file: "shared/kinds/store/replication/rebalance/old-copy.ts",
-        find: "claim.votes >= this.#options.purges.votesOf(from)",
+        find: "!isShort && claim.votes >= this.#options.purges.votesOf(from)",
         put: "true",
       },
     ],
@@ -255,7 +255,7 @@ export const startCores: readonly BrokenCore[] = [
       {
         file: "shared/kinds/store/replication/rebalance/old-copy.ts",
         find: "purges.votesOf(node) > purges.votes",
-        put: "purges.last > this.#lastPurgeAtStart",
+        put: "purges.last > this.#lastPurgeAtStart && this.#extent !== null",
       },
     ],
     scenario: "power-cut-during-a-purge",

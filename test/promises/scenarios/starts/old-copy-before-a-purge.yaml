@@ -6,7 +6,9 @@ cluster:
   nodes: [A, B, C]
   replication: { antiEntropyInterval: 1s, hintLifetime: 2s, tombstoneLifetime: 4s }
 steps:
-  - do: [{ put: { node: A, key: x, value: old, w: 3 } }, { put: { node: A, key: y, value: kept, w: 3 } }]
+  - do: [{ put: { node: A, key: z, value: v, w: 3 } }, { delete: { node: A, key: z, w: 3 } }]
+  - after: 10s
+    do: [{ put: { node: A, key: x, value: old, w: 3 } }, { put: { node: A, key: y, value: kept, w: 3 } }]
   - do: { snapshot: early }
   - do: { delete: { node: A, key: x, w: 3 } }
   - { after: 15s, do: [{ kill: B }, { kill: C }, { restart: B }, { restart: C }] }
