@@ -4,7 +4,8 @@ about: >
   Each has the only replica of a write that is older than the purged ones.
 cluster:
   nodes: [A, B, C]
-  replication: { antiEntropyInterval: 0, hints: false, readRepair: off, hintLifetime: 2s, tombstoneLifetime: 4s }
+  replication:
+    { antiEntropyInterval: 0, hints: false, readRepair: off, hintLifetime: 2s, tombstoneLifetime: 4s }
 steps:
   - do:
       - rule: { do: drop, message: REPLICATE, name: replicas }

@@ -6,8 +6,8 @@
  * each change would raise the version, until it outranks the record of a lost disk, and costs the node its place.
  */
 import type { NodeId } from "../../../../ids.ts";
-import type { RebalanceOptions } from "./options.ts";
-import type { SeedReport } from "./seeds.ts";
+import type { Records } from "./records.ts";
+import type { SeedReport, Seeds } from "./seeds.ts";
 
 /** `node` has no response from these seeds. */
 export interface Silence {
@@ -15,7 +15,12 @@ export interface Silence {
   readonly seeds: readonly string[];
 }
 
-type SeedReportsOptions = Pick<RebalanceOptions, "node" | "records" | "seeds" | "audience">;
+interface SeedReportsOptions {
+  readonly node: NodeId;
+  readonly records: Records;
+  readonly seeds: Seeds;
+  readonly audience: () => readonly NodeId[];
+}
 
 export class SeedReports {
   readonly #options: SeedReportsOptions;
