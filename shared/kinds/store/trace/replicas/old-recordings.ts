@@ -5,7 +5,7 @@
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { type EventLog, lowerBound, programOrder, timeOrder } from "../../../../trace/event-log.ts";
 import { detailOf } from "../../../../events/typed.ts";
-import { type Holding, isSeen } from "./contexts.ts";
+import { type Holding, isSeen, partsOf } from "./contexts.ts";
 import type { Reason } from "./reports.ts";
 
 /** A node reports the effect of a message right after receiving it, so only this many events are examined. */
@@ -18,9 +18,20 @@ const reasons: ReadonlyMap<string | undefined, Reason> = new Map([
 ]);
 
 /** A node stores a version in the step in which it receives it, so its last message tells what brought it. */
-export function inferReason({ request }: RecordedEvent, received: RecordedEvent | undefined): Reason {
+export function inferReason(event: RecordedEvent, received: RecordedEvent | undefined): Reason {
+  const { request } = event;
   if (request === undefined) return reasons.get(received?.name) ?? "merge";
-  return received?.request === request && received.op === "get" ? "read repair" : "merge";
+  return received?.request === request && received.op === "get" && !writesVersion(event)
+    ? "read repair"
+    : "merge";
+}
+
+/** A write that reads first also follows a read's reply. Its dot is the event itself. */
+function writesVersion(event: RecordedEvent): boolean {
+  const { dot } = detailOf(event, "stored");
+  if (dot === undefined) return false;
+  const [actor, counter] = partsOf(dot);
+  return actor.startsWith(event.node) && counter === event.clock?.[event.node];
 }
 
 /** The oldest sessions give only the new version and the number of all. Then that many of the newest count. */
