@@ -77,11 +77,8 @@ export class SessionFaults {
       returnedAt: returnedNs === null ? null : returnedNs / 1e6,
     }));
     const record = { events: this.#events, calls, span: { from, to: Infinity } };
-    // The lab stops the nodes when it closes. A lab is also broken and healed before its first operation.
-    const cases = faultsIn(record).filter(
-      ({ kind, from, to }) =>
-        to > 0 && !(kind === "down" && to === Infinity && from >= calls.at(-1)!.invokedAt),
-    );
+    // A lab is also broken and healed before its first operation.
+    const cases = faultsIn(record).filter(({ to }) => to > 0);
     return placedFaults(record, cases);
   }
 }

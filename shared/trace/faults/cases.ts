@@ -119,8 +119,13 @@ export function faultsIn(record: RecordedRun): FaultCase[] {
   };
   return [...lasting, ...acts.flatMap((act) => caseOf(act) ?? [])]
     .map((fault) => withHits(fault, record, eventLog, traffic))
+    .filter((fault) => last !== Infinity || !isShutdown(fault, record))
     .sort((a, b) => a.from - b.from);
 }
+
+/** The lab stops the nodes when it closes. A record that does not say when its run ended has those stops too. */
+const isShutdown = ({ kind, from, to }: FaultCase, { calls }: RecordedRun): boolean =>
+  kind === "down" && to === Infinity && from >= (calls.at(-1)?.invokedAt ?? Infinity);
 
 /** A rule, a faulty disk or a wrong clock. */
 function caseOfSetting(event: RecordedEvent, end: TimeMs, traffic: Traffic): Uncounted {
