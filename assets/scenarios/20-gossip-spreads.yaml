@@ -23,7 +23,7 @@ cluster:
   replication: { antiEntropyInterval: 0 }
   # Probes carry news too. They are rare here, so that the rounds of gossip do the work.
   membership:
-    { gossipNodes: 2, gossipInterval: 400, retransmitMult: 8, probeInterval: 30s, indirectProbes: 0 }
+    { gossipNodes: 2, gossipInterval: 400, retransmitMult: 8, probeInterval: 10m, indirectProbes: 0 }
 steps:
   # The news of the cluster's own start must die down first.
   - after: 12s

@@ -51,8 +51,8 @@ describe("the figure of a rumour", () => {
   });
 
   it("gives the number of a round's messages only where it is two for each node that knew", () => {
-    expect(figureOn(deck, "step", 2).description).toContain("After round 2, 8 know.");
-    expect(figureOn(deck, "step", 2).description).toContain("In round 3, 13 of 16 messages are old news.");
+    expect(figureOn(deck, "step", 2).description).toContain("After round 2, 9 know.");
+    expect(figureOn(deck, "step", 2).description).toContain("In round 3, 12 of 18 messages are old news.");
     expect(figureOn(deck, "why", 1).description).toContain("In round 6, all messages but 1 are old news.");
   });
 
