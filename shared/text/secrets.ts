@@ -97,11 +97,11 @@ export class Secrets {
   /** Takes the values that follow the name of a secret, so that they are also hidden where they stand alone. */
   addNamedIn(text: string, kind: TextKind): void {
     for (const [from, to] of namedIn(text, kind)) {
-      const found = text.slice(from, to);
+      const value = text.slice(from, to);
       // A plain word is more likely the rest of a sentence, as in "token: expired".
-      if (found.length < lengths.whole || /^[A-Z]?[a-z]+\W?$/u.test(found) || this.#values.has(found))
+      if (value.length < lengths.whole || /^[A-Z]?[a-z]+\W?$/u.test(value) || this.#values.has(value))
         continue;
-      if ((this.#found += 1) <= foundMax) this.#add(found);
+      if ((this.#found += 1) <= foundMax) this.#add(value);
     }
   }
 
