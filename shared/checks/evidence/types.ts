@@ -7,6 +7,8 @@ export interface Circumstances {
   readonly allowsGaps?: boolean | undefined;
   /** True when the user's steps made every request and every fault. */
   readonly isScript?: boolean | undefined;
+  /** True when an invalid history is expected. Finding none then fails the run, and claims nothing about the system. */
+  readonly seeksAnomaly?: boolean | undefined;
   /** True for one key of a longer history, in which a type of operation may have succeeded on other keys. */
   readonly isOneKey?: boolean | undefined;
   /** True when the load has repeated a few operations of an earlier run. ./replay.ts says what that changes. */

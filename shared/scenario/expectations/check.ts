@@ -97,7 +97,7 @@ export function checkRun(
   model: ModelName,
   history: History,
   subject: Subject,
-  options: ModelOptions & Pick<Circumstances, "missing">,
+  options: ModelOptions & Pick<Circumstances, "missing" | "seeksAnomaly">,
 ): Verdict {
   const { unknown, refuted } = verdictsOf(model, history.length);
   const { type, isEventual, reads } = workloadOfModel(model);
@@ -194,7 +194,7 @@ export const judgeCheck: Judge<"check"> = (check, subject) => {
     calls: record.calls,
   };
   const history = historyFor(model, { ...record, calls }, client);
-  const verdict = checkRun(model, history, subject, { consistency });
+  const verdict = checkRun(model, history, subject, { consistency, seeksAnomaly: is === "invalid" });
   const judged = resultOfCheck(words, verdict, history, subject, is);
   return unjudged === null ? judged : { ...judged, found: `${judged.found} ${unjudged}` };
 };

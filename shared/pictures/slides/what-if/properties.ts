@@ -33,13 +33,15 @@ export const propertyTopic = (
 
 const limits = { states: judgeStatesMax, isTimeUp: () => false };
 
+/** The property holds if the expectation has the verdict `whenTrue`. */
 export function judgedIn(
   { scenario, record, eventLog }: SettledRun,
   expectation: Expectation,
+  whenTrue: "holds" | "violated" = "holds",
 ): Result<boolean | null> {
   const { verdict, proof } = judge({ ...scenario, expect: [expectation] }, record, limits).results[0]!;
-  const events = verdict === "violated" ? proof.map((id) => eventLog.event(id)) : [];
-  return { value: verdict === "unknown" ? null : verdict === "holds", events };
+  const value = verdict === "unknown" ? null : verdict === whenTrue;
+  return { value, events: value === false ? proof.map((id) => eventLog.event(id)) : [] };
 }
 
 /** `expectation` is met when the property holds. */
@@ -52,8 +54,9 @@ export const historyTopics = ({ left }: Runs): Topic[] =>
     const { model } = expectation.check;
     const quality =
       model === "kv" || model === "register" ? "linearizable" : `valid under the model ${model}`;
-    return judgedTopic(
+    // The row is about this run alone, so it needs no evidence that the system is right.
+    return propertyTopic(
       { name: `this run is ${quality}`, denial: `this run is not ${quality}`, short: ["it is", "it is not"] },
-      { check: { ...expectation.check, is: "valid" } },
+      (run) => judgedIn(run, { check: { ...expectation.check, is: "invalid" } }, "violated"),
     );
   });
