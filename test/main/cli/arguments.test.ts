@@ -9,7 +9,7 @@ const { commands } = await lightconeProgram();
 
 /** What `--help` calls a value that is not a path. Whatever has another name is taken for one. */
 const others =
-  "address age amount boolean by budget cluster count duration fd format hash host:port i/n id id=host:port json host key kind length mode ms name node number op port position preset program range runs setting size time value when command params event other query regex action text names numbers events".split(
+  "address age amount boolean by budget cluster count duration fd format from=to hash host:port i/n id id=host:port json host key kind length mode ms name node number op port position preset program range runs setting size time value when command params event other query regex action text names numbers events".split(
     " ",
   );
 

@@ -35,6 +35,8 @@ const suggested = (eventLog: EventLog): AddedSlide[] =>
 
 const named = (text: string) => new Set(text.match(/[A-Z]+VALUE[\w-]*/g));
 
+const marksIn = (text: string): string[] => [...new Set(text.match(/[A-Z]+(?:KEY|VALUE)/g))].sort();
+
 describe("a slide of one key", () => {
   const lab = SimulatedLab.ready(3, { seed: 1, buggify: false });
   function write(key: string, value: string, isStrong = false): void {
@@ -57,7 +59,6 @@ describe("a slide of one key", () => {
     const whole = EventLog.of(lab.events.map((event, index) => ({ ...event, id: index + 1 })));
     return (made = { whole, at, from });
   }
-  const marksIn = (text: string): string[] => [...new Set(text.match(/[A-Z]+(?:KEY|VALUE)/g))].sort();
   const ofKey = (view: string, key: string): AddedSlide => {
     const { at, from } = session();
     return {
