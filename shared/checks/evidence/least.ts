@@ -15,17 +15,23 @@ import {
   unreadAfterFaults,
   untestedFaults,
 } from "./missing.ts";
-import { hasSucceeded, isWrite } from "./touches.ts";
+import { hasSucceeded, isWrite, keysReadBy, writtenKeys } from "./touches.ts";
 import type { Circumstances } from "./types.ts";
 
 const isAcknowledged = (operation: Operation): boolean => isWrite(operation) && hasSucceeded(operation);
 
-/** A read that overlaps the first write counts only if it shows a write, or competes with it, as a second cas does. */
+/** Only reads of written keys count. One that overlaps the first write counts only if it shows a write, or competes with it, as a second cas does. */
 function isReadAfterWrite({ history, answers }: Observed): boolean {
   const acknowledged = history.filter(isAcknowledged);
   if (acknowledged.length === 0) return true;
   const first = acknowledged.reduce((a, b) => (b.returned < a.returned ? b : a));
-  const reads = answers.filter((each) => isAnsweredRead(each) && each.invoked !== first.invoked);
+  const written = new Set(writtenKeys(history));
+  // A workload's operation without a key may be about any object.
+  const isOfWritten = (read: Operation) =>
+    keysReadBy(read).some((key) => key === null || written.has(key) || written.has(null));
+  const reads = answers.filter(
+    (each) => isAnsweredRead(each) && isOfWritten(each) && each.invoked !== first.invoked,
+  );
   if (reads.some((read) => read.invoked > first.returned || isAcknowledged(read))) return true;
   const lastReturn = reads.reduce((last, { returned }) => Math.max(last, returned), -Infinity);
   return history

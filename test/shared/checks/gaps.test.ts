@@ -122,3 +122,15 @@ it("passes a user's model with a warning, unless it compares nothing", () => {
 it("refuses to require evidence under Maelstrom's rules", () => {
   expect(() => check("fresh", { requireEvidence: true, maelstromRules: true })).toThrow(/leave one out/);
 });
+
+it.each([
+  ["unknown", "b", null],
+  ["valid", "a", "1"],
+])("a put of the key a is %s after a read of %s", (verdict, key, value) => {
+  const lines = jsonLines(
+    ...["invoke", "ok"].map((type) => ({ process: 0, type, f: "put", key: "a", value: "1" })),
+    { process: 0, type: "invoke", f: "get", key },
+    { process: 0, type: "ok", f: "get", key, value },
+  );
+  expect(checkHistory(parseHistory(lines), { model: "kv" }).verdict).toBe(verdict);
+});
