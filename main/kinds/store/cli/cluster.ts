@@ -73,8 +73,7 @@ cleanup       lets each member drop the keys that it no longer owns, once all th
 
 Each action waits until it has finished, and is safe to repeat. Ctrl+C stops only the waiting.
 Exit codes: 0 healthy or done, 1 not healthy, not possible now, failed or not done in time,
-2 the node cannot be reached, or refuses the token.
-A full node is not healthy, but status still ends with 0, so that a script can go on to restart it.`;
+2 the node cannot be reached, or refuses the token.`;
 
 function mistakeIn(action: Action, id: string | undefined, { force }: Flags): string | null {
   if (action === "evict" && id === undefined) return "evict needs the id of a node";
