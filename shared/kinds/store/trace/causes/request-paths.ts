@@ -170,6 +170,8 @@ function followed(inquiry: Inquiry, wait: Wait, exchange: Exchange, end: number)
 
 /** Whether a node that the request was forwarded to has sent this reply because its quorum was complete. */
 export function hasQuorum(inquiry: Inquiry, response: RecordedEvent | undefined): boolean {
+  // A write that has read first may be refused right after a read's reply.
+  if (response !== undefined && fieldOf(response, "error") === "quorum_not_met") return false;
   const trigger = response && inquiry.triggerOf(response);
   return (
     trigger?.request === response?.request && ["REPLICATE_ACK", "READ_REPLY"].includes(trigger?.name ?? "")
