@@ -12,9 +12,12 @@ steps:
       when: { event: { name: reaped, node: C } },
       within: 60s,
       after: 1s,
-      do: [{ disk: { node: C, tear: true } }, { kill: C }, { restart: C }],
+      do: [{ disk: { node: C, tear: true } }, { kill: C }, { kill: A }, { kill: B }, { restart: C }],
     }
+  # No peer can tell C that its disk has gone back.
+  - { after: 2s, do: { get: { node: C, key: x, r: 1, client: reader } } }
+  - do: [{ restart: A }, { restart: B }]
   - { after: 2s, do: { get: { node: A, key: x, r: 3, client: reader } } }
 expect:
   - event: { name: reaped, at-least: 1 }
-  - operations: { client: reader, outcome: ok, values: [], count: 1 }
+  - operations: { client: reader, outcome: ok, values: [], count: 2 }
