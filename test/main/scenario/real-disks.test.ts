@@ -23,6 +23,9 @@ const brokenDisks = `
         - kill: C
         - old-disk: { node: C, of: before }
         - restart: C
+    - when: { event: { node: C, name: move, detail: { about: C, kind: rebuild, phase: done } } }
+      within: 60s
+      do: { note: C has noticed its old disk and is resynced. }
     - when: { settled: true }
       within: 60s
       do:

@@ -1,6 +1,6 @@
 /** Scenarios of programs on real processes, from their text to the folder that they leave. */
 import { spawnSync } from "node:child_process";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { runScenario } from "../../../main/scenario/real-run.ts";
@@ -33,7 +33,7 @@ it("the manual's steps lose a value of a program that never retries, and the fol
   leaveRun(folder, run, {});
   // The second run knows the files of the first one.
   leaveRun(folder, run, {});
-  expect(existsSync(join(folder, "set-aside"))).toBe(false);
+  expect(readdirSync(join(folder, "set-aside"))).toEqual([expect.stringMatching(/-violated$/)]);
   expect(readFileSync(join(folder, "nodes", "n0.stderr"), "utf8")).toContain("17");
   const reader = new JsonLinesReader("history.jsonl");
   reader.push(readFileSync(join(folder, "history.jsonl"), "utf8"));

@@ -92,7 +92,7 @@ describe("lightcone", () => {
     expect(readdirSync(cwd).filter((name) => name.startsWith("."))).toEqual([]);
   });
 
-  it("leaves a page after a violation and names it; the next sound run removes it", () => {
+  it("leaves a page after a violation and names it; the next sound run sets it aside", () => {
     const simulate = (count: number) => {
       writeFileSync(
         join(dir, "s.yaml"),
@@ -104,7 +104,9 @@ describe("lightcone", () => {
     expect(page).toBe(join("run", "violation.html"));
     expect(lightcone(`import ${page} --data-dir other`)).toMatchObject({ code: 0 });
     expect(lightcone("why run").stdout).toMatch(/^Why did the run fail\?\nIt is not true that /);
-    expect(simulate(2)).toMatchObject({ code: 0, stderr: "" });
+    const { code, stderr } = simulate(2);
+    const [, aside] = /^The earlier run in this folder was violated, and is kept in (.+)\.\n$/.exec(stderr)!;
+    expect([code, existsSync(join(dir, aside!, "violation.html"))]).toEqual([0, true]);
     expect(existsSync(join(dir, page))).toBe(false);
   });
 });
