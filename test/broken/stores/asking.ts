@@ -22,7 +22,14 @@ export const askingStores: readonly BrokenStore[] = [
   {
     name: "asking-node-coordinates",
     rule: "A node that asks declines a forwarded write",
-    edits: without("replication/coordinator", " || this.#view.isAsking?.() === true"),
+    edits: [
+      ...without("replication/coordinator", " || this.#view.isAsking?.() === true"),
+      {
+        file: "shared/kinds/store/replication/write-path.ts",
+        find: "view.isAsking?.() === true",
+        put: "false",
+      },
+    ],
     foundBy,
     breaks: "coordinates no write",
   },

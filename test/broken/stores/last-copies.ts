@@ -29,7 +29,7 @@ export const lastCopyStores: readonly BrokenStore[] = [
     name: "rebuild-waits-for-nobody",
     rule: "A held row waits for an owner that may still respond",
     edits: [{ file: start, find: 'return "wait";', put: 'return "keep";' }],
-    ...inSweep("rebuild, peers late, R = W = 1"),
+    ...inSweep("holds its rows back while an owner may still respond"),
   },
   {
     name: "rebuild-drops-hints",

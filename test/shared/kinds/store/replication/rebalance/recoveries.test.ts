@@ -25,7 +25,11 @@ for (const seed of sweepSeeds(2, 0))
 const weak = { harm: "rebuild", shape: "N = 2", missesPurge: true, sequel: "nothing" } as const;
 
 it("takes no peer for a witness that was resynced while the rows were held back", () => {
-  expectRecovery({ ...weak, peers: "wiped", shape: "five nodes", sequel: "a node joins, and A leaves" }, 12);
+  expectRecovery({ ...weak, peers: "wiped", shape: "five nodes", sequel: "a node joins, and A leaves" }, 43);
+});
+
+it("holds its rows back while an owner may still respond", () => {
+  expectRecovery({ ...weak, peers: "late", shape: "R = W = 1" }, 1);
 });
 
 it.each(["replaced first", "evicted first"] as const)("takes no empty owner for a witness: %s", (peers) => {
