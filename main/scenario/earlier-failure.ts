@@ -12,7 +12,7 @@ import { setAsideDirectory } from "../storage/set-aside.ts";
 import { runFiles } from "./run-file-names.ts";
 import { readRunFacts, type RunFacts, RunFiles } from "./run-files.ts";
 
-/** Returns the run's new folder, or null if it was no failure. */
+/** Returns the run's new folder, or null if the run was not violated. */
 export function setFailureAside({ folder, facts, own }: RunFiles): string | null {
   if (facts?.verdict !== "violated") return null;
   const disk = new RealDisk();

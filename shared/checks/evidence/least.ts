@@ -15,7 +15,7 @@ import {
   unreadAfterFaults,
   untestedFaults,
 } from "./missing.ts";
-import { hasSucceeded, isWrite, keysReadBy, writtenKeys } from "./touches.ts";
+import { hasSucceeded, isWrite, readsWrittenKey } from "./touches.ts";
 import type { Circumstances } from "./types.ts";
 
 const isAcknowledged = (operation: Operation): boolean => isWrite(operation) && hasSucceeded(operation);
@@ -25,10 +25,7 @@ function isReadAfterWrite({ history, answers }: Observed): boolean {
   const acknowledged = history.filter(isAcknowledged);
   if (acknowledged.length === 0) return true;
   const first = acknowledged.reduce((a, b) => (b.returned < a.returned ? b : a));
-  const written = new Set(writtenKeys(history));
-  // A workload's operation without a key may be about any object.
-  const isOfWritten = (read: Operation) =>
-    keysReadBy(read).some((key) => key === null || written.has(key) || written.has(null));
+  const isOfWritten = readsWrittenKey(history);
   const reads = answers.filter(
     (each) => isAnsweredRead(each) && isOfWritten(each) && each.invoked !== first.invoked,
   );

@@ -8,7 +8,7 @@
 import { processName } from "../describe.ts";
 import { listed } from "../../text/listed.ts";
 import { plural } from "../../text/phrases.ts";
-import { hasSucceeded, isWrite, keysReadBy, keysWrittenBy, kindOf } from "./touches.ts";
+import { hasSucceeded, isWrite, keysReadBy, keysWrittenBy, kindOf, readsWrittenKey } from "./touches.ts";
 import type { FaultInterval, History, Operation } from "../types.ts";
 import { canonical, isList, type Value } from "../value.ts";
 import { healedAt } from "./faults.ts";
@@ -245,15 +245,16 @@ function unreadKeys({ history, answers, faults }: Observed): string[] {
   ];
 }
 
-/** Reads that were tried after the last fault must not all fail. Steps must try one once that fault has begun. */
-export function unreadAfterFaults({ answers, faults, isScript }: Observed): string[] {
+/** Reads that were tried after the last fault must not all fail. Steps must read a written key once it has begun. */
+export function unreadAfterFaults({ history, answers, faults, isScript }: Observed): string[] {
   const began = faults.reduce(
     (last, { from, isSetting }) => (isSetting ? last : Math.max(last, from)),
     -Infinity,
   );
   if (began === -Infinity) return [];
   const ended = Math.max(began, healedAt(faults));
-  const reads = answers.filter((each) => keysReadBy(each).length > 0);
+  const counts = isScript ? readsWrittenKey(history) : () => true;
+  const reads = answers.filter((each) => keysReadBy(each).length > 0 && counts(each));
   const tried = reads.filter(({ invoked }) => invoked > ended);
   const isRead =
     tried.length > 0
@@ -261,7 +262,7 @@ export function unreadAfterFaults({ answers, faults, isScript }: Observed): stri
       : !isScript || reads.some((read) => isAnswered(read) && read.returned > began);
   if (isRead) return [];
   return [
-    `No read succeeded after the last fault, so a loss would not show: let a client read at the end.${lastError(tried)}`,
+    `No read ${isScript ? "of a written key " : ""}succeeded after the last fault, so a loss would not show: let a client read at the end.${lastError(tried)}`,
   ];
 }
 

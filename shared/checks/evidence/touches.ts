@@ -70,3 +70,11 @@ export const writtenKeys = (history: History): Key[] => [
     history.flatMap((operation) => (operation.outcome === "fail" ? none : keysWrittenBy(operation))),
   ),
 ];
+
+/** A workload's operation without a key may be about any object. Without any write, every read counts. */
+export function readsWrittenKey(history: History): (read: Operation) => boolean {
+  const written = new Set(writtenKeys(history));
+  return (read) =>
+    written.size === 0 ||
+    keysReadBy(read).some((key) => key === null || written.has(key) || written.has(null));
+}

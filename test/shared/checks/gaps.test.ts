@@ -1,5 +1,7 @@
 /** A stored history gets its model's verdict, and the gaps in its evidence are warnings unless it could not have failed. */
 import { expect, it } from "vitest";
+import { parseScenario } from "../../../shared/scenario/parse.ts";
+import { simulate } from "../../../shared/simulation/simulate.ts";
 import {
   checkHistory,
   type CheckOptions,
@@ -133,4 +135,29 @@ it.each([
     { process: 0, type: "ok", f: "get", key, value },
   );
   expect(checkHistory(parseHistory(lines), { model: "kv" }).verdict).toBe(verdict);
+});
+
+it.each([
+  ["unknown", "typo"],
+  ["holds", "k"],
+])("steps are judged %s if they read %s after their last fault", (verdict, key) => {
+  const steps = [
+    { put: { node: "A", key: "k", value: "v" } },
+    { get: { node: "A", key: "k" } },
+    { kill: "C" },
+    { get: { node: "A", key } },
+  ];
+  const text = JSON.stringify({
+    name: "s",
+    cluster: { nodes: ["A", "B", "C"] },
+    steps: steps.map((step) => ({ after: "100ms", do: step })),
+    expect: [{ check: { model: "kv" } }],
+  });
+  const result = simulate({
+    scenario: parseScenario(text, "s.yaml"),
+    seed: 1,
+    version: "test",
+    buggify: false,
+  });
+  expect(result.verdict.verdict).toBe(verdict);
 });

@@ -6,7 +6,7 @@
  * other. No timeout replaces an answer, because a silent seed may have the data. After a while, the node is what it
  * knows itself to be: a node without its data (`rebuilding`). It takes writes, and answers no reads until it is refilled.
  *
- * Nodes that are no seeds may still have data, with writes from this node's lost disk. So a node that serves without
+ * Nodes that are not seeds may still have data, with writes from this node's lost disk. So a node that serves without
  * having joined a cluster takes a new actor name. Only the lab and the simulator know that a cluster is new. Their first
  * nodes keep their names, and wait for no seeds.
  *
