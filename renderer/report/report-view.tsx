@@ -1,5 +1,6 @@
 /** A report from top to bottom: the verdict, the proof, the evidence, the requests, the whole history, the command. */
 import { CircleCheck, CircleHelp, CircleX } from "lucide-react";
+import { expectsNothing } from "../../shared/report/ending.ts";
 import type { Finding, ReportPage } from "../../shared/report/types.ts";
 import { oneSentenceALine } from "../../shared/text/layout.ts";
 import { capitalised, plural } from "../../shared/text/phrases.ts";
@@ -19,7 +20,7 @@ const sentencesOf = (text: string | null): string[] =>
 /** The verdict in one sentence, and the sentences that follow it. */
 function headlineOf({ verdict, reasons, findings }: ReportPage): string[] {
   if (reasons.length > 0) return reasons.flatMap(sentencesOf);
-  if (findings.length === 0) return ["The run reached its end. Its scenario expects nothing."];
+  if (findings.length === 0) return [expectsNothing];
   if (verdict === "holds" && findings.length > 1) return [`All ${findings.length} expectations hold.`];
   return sentencesOf(findings[0]!.found).slice(0, 1);
 }

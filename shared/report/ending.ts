@@ -13,6 +13,8 @@ const endingLinesMax = 10;
 const findingLettersMax = 300;
 const cutMark = " … (the rest is above)";
 
+export const expectsNothing = "The run reached its end. Its scenario expects nothing.";
+
 export const margin = " ".repeat(10);
 
 /** A line with a command or a path. It is never broken, so that it can be pasted. */
@@ -29,7 +31,7 @@ interface Answer {
 
 function findingOf({ verdict, findings }: Report): string | null {
   const [first] = findings;
-  if (first === undefined) return null;
+  if (first === undefined) return verdict === "holds" ? expectsNothing : null;
   if (first.verdict === "unknown")
     return first.found === null ? null : `It is not known whether ${first.words}. ${first.found}`;
   // The run itself could not be judged, and its reasons say why.

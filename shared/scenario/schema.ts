@@ -143,7 +143,7 @@ const loadSchema = z.strictObject({
     })
     .prefault({})
     .describe(
-      "The weight of each operation. The weights do not have to add up to 1. For real servers, a mix has only the operations that it names.",
+      "The weight of each operation. They need not add up to 1. `put` and `get` are 1 unless given. For real servers, a mix has only the operations that it names.",
     ),
   stick: z.boolean().default(false).describe("Whether a client always uses the same node, or any node."),
   ...kindFormat.load,

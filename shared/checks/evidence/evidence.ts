@@ -37,7 +37,7 @@ export function observe(model: string, history: History, circumstances: Circumst
   const { faults = [], others = [] } = circumstances;
   const answers = errorsAsReads(history, model);
   const tested = new Set([answers, ...others].flatMap((each) => testedFaults(each, faults, circumstances)));
-  return { ...circumstances, history, answers, faults, tested };
+  return { ...circumstances, model, history, answers, faults, tested };
 }
 
 export function evidenceOf(model: string, history: History, circumstances: Circumstances = {}): Evidence {

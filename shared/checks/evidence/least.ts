@@ -9,6 +9,7 @@ import type { History, Operation } from "../types.ts";
 import { observe } from "./evidence.ts";
 import {
   isAnsweredRead,
+  isVacuous,
   neverSucceeded,
   type Observed,
   shownIn,
@@ -42,7 +43,7 @@ export function mayPassWithGaps(model: string, history: History, circumstances: 
   const { allowsGaps = false, isScript = false, isOneKey = false, missing = [] } = circumstances;
   if (!allowsGaps || missing.length > 0) return false;
   const observed = observe(model, history, circumstances);
-  if (!observed.answers.some(isAnsweredRead)) return false;
+  if (!observed.answers.some(isAnsweredRead) || isVacuous(observed)) return false;
   if (circumstances.seeksAnomaly === true) return !history.some(isWrite) || history.some(isAcknowledged);
   return (
     (isOneKey || neverSucceeded(observed).length === 0) &&

@@ -18,6 +18,7 @@ import { explainsFailures, isOwnRefusal, mayFailInReplay } from "./replay.ts";
 
 /** A history as the rule sees it. */
 export interface Observed extends Circumstances {
+  readonly model: string;
   readonly history: History;
   /** The same operations, with errors that say something turned into answers. */
   readonly answers: History;
@@ -29,6 +30,8 @@ export interface Observed extends Circumstances {
 const silentMin = 10;
 const namedMax = 5;
 const errorLead = " The last error was: ";
+const nothingWritten =
+  "The history has no write, and no read found data, so a loss would not show: let a client write.";
 
 export function missingIn(observed: Observed): string[] {
   const { history, missing = [], seesNodes = false } = observed;
@@ -40,6 +43,7 @@ export function missingIn(observed: Observed): string[] {
   const kinds = kindsWithoutSuccess(observed);
   const all = [
     ...missing,
+    ...(isVacuous(observed) ? [nothingWritten] : []),
     ...(kinds.length > 0 ? kinds : unwrittenReplay(observed)),
     ...(unread.length > 0 || seesNodes ? unread : unreadAfterFaults(observed)),
     ...untestedFaults(observed),
@@ -59,6 +63,18 @@ export const isAnsweredRead = (operation: Operation): boolean =>
 
 /** The least that any pass needs, also by Maelstrom's rules. */
 export const hasAnsweredRead = (history: History): boolean => history.some(isAnsweredRead);
+
+const isEmpty = (value: Value): boolean => value === null || (isList(value) && value.length === 0);
+
+function foundData({ f, outcome, output }: Operation, model: string): boolean {
+  if (outcome !== "ok") return false;
+  if (f === "txn" && isList(output)) return output.some((step) => isList(step) && !isEmpty(step[2] ?? null));
+  return !isEmpty(output) && !(output === 0 && model.endsWith("counter"));
+}
+
+/** Reads of data that was there before the history could fail, and so could those of `echo` and `unique-ids`. */
+export const isVacuous = ({ model, history, isOneKey }: Observed): boolean =>
+  isOneKey !== true && !history.some((each) => isWrite(each) || foundData(each, model));
 
 const some = (names: readonly string[]): string =>
   listed(
@@ -245,7 +261,7 @@ function unreadKeys({ history, answers, faults }: Observed): string[] {
   ];
 }
 
-/** Reads that were tried after the last fault must not all fail. Steps must read a written key once it has begun. */
+/** Reads that were tried after the last fault must not all fail, and only those of written keys count. Steps must try one. */
 export function unreadAfterFaults({ history, answers, faults, isScript }: Observed): string[] {
   const began = faults.reduce(
     (last, { from, isSetting }) => (isSetting ? last : Math.max(last, from)),
@@ -253,16 +269,17 @@ export function unreadAfterFaults({ history, answers, faults, isScript }: Observ
   );
   if (began === -Infinity) return [];
   const ended = Math.max(began, healedAt(faults));
-  const counts = isScript ? readsWrittenKey(history) : () => true;
-  const reads = answers.filter((each) => keysReadBy(each).length > 0 && counts(each));
-  const tried = reads.filter(({ invoked }) => invoked > ended);
+  const all = answers.filter((each) => keysReadBy(each).length > 0);
+  const reads = all.filter(readsWrittenKey(history));
+  const isLate = ({ invoked }: Operation) => invoked > ended;
+  const tried = (isScript || reads.some(isLate) ? reads : all).filter(isLate);
   const isRead =
     tried.length > 0
       ? tried.some(isAnswered)
       : !isScript || reads.some((read) => isAnswered(read) && read.returned > began);
   if (isRead) return [];
   return [
-    `No read ${isScript ? "of a written key " : ""}succeeded after the last fault, so a loss would not show: let a client read at the end.${lastError(tried)}`,
+    `No read ${isScript || all.filter(isLate).some(isAnswered) ? "of a written key " : ""}succeeded after the last fault, so a loss would not show: let a client read at the end.${lastError(tried)}`,
   ];
 }
 

@@ -69,6 +69,7 @@ it.each([
     "no read shows a write that timed out",
     "a invoke write 1, a info write 1, b invoke read, b ok read",
   ],
+  ["unknown", "it only reads, and finds nothing", "b invoke read, b ok read"],
   ["unknown", "the only read comes first", `b invoke read, b ok read, ${written}`],
   ["unknown", "the only read overlaps the write, and misses it", `b invoke read, ${written}, b ok read`],
   ["unknown", "all reads after a fault fail", `${written}, ${read}, start, stop, ${failedRead}`],
@@ -112,13 +113,13 @@ it.each<[ModelName, string, unknown, unknown]>([
 });
 
 it("passes a user's model with a warning, unless it compares nothing", () => {
-  const comparing = { init: () => null, step: () => ({ state: null, output: null }) };
+  const comparing = { init: () => null, step: () => ({ state: null, output: 1 }) };
   const blind = { init: () => null, step: () => ({ state: null }) };
-  expect(check("only-reads", { model: comparing })).toMatchObject({
+  expect(checkHistory(historyOfLines(read), { model: comparing })).toMatchObject({
     verdict: "valid",
     notes: expect.arrayContaining([expect.stringMatching(/^Warning: The history has only reads/)]),
   });
-  expect(check("only-reads", { model: blind }).verdict).toBe("unknown");
+  expect(checkHistory(historyOfLines(read), { model: blind }).verdict).toBe("unknown");
 });
 
 it("refuses to require evidence under Maelstrom's rules", () => {
@@ -160,4 +161,50 @@ it.each([
     buggify: false,
   });
   expect(result.verdict.verdict).toBe(verdict);
+});
+
+it.each<[ModelName, string, unknown, unknown]>([
+  ["g-set", "read", null, []],
+  ["g-counter", "read", null, 0],
+  ["txn-list-append", "txn", [["r", 1, null]], [["r", 1, []]]],
+])("is unknown under %s if nothing is written or found", (model, f, value, answer) => {
+  const history = parseHistory(jsonLines(invoke(0, f, { value }), ok(0, f, { value: answer })));
+  expect(checkHistory(history, { model })).toMatchObject({
+    verdict: "unknown",
+    summary: expect.stringContaining("has no write"),
+  });
+});
+
+it("is unknown if only the reads of unwritten keys succeed after the last fault", () => {
+  const operation = (f, key, type, value = null) => [
+    { process: 0, type: "invoke", f, key, value: f === "put" ? value : null },
+    { process: 0, type, f, key, value },
+  ];
+  const lines = jsonLines(
+    ...operation("put", "a", "ok", "1"),
+    ...operation("get", "a", "ok", "1"),
+    ...["start", "stop"].map((f) => ({
+      process: "nemesis",
+      type: "info",
+      f,
+      value: "kill A",
+      kind: "crash",
+    })),
+    ...operation("get", "a", "fail"),
+    ...operation("get", "b", "ok"),
+  );
+  expect(checkHistory(parseHistory(lines), { model: "kv" })).toMatchObject({
+    verdict: "unknown",
+    summary: expect.stringContaining("after the last fault"),
+  });
+});
+
+it("a load that only reads is unknown", () => {
+  const text = JSON.stringify({
+    name: "s",
+    cluster: { nodes: ["A", "B", "C"] },
+    load: { for: "1s", mix: { get: 1, put: 0 } },
+  });
+  const scenario = parseScenario(text, "s.yaml");
+  expect(simulate({ scenario, seed: 1, version: "test", buggify: false }).verdict.verdict).toBe("unknown");
 });

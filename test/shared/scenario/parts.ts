@@ -25,6 +25,7 @@ label: { a: { node: A }, b: { node: B } }
 `;
 const steps = `steps:
   - do: [{ snapshot: before }, { snapshot: after }, { rule: { do: hold, message: NONE, name: slow } }]
+  - do: { put: { node: A, key: x, value: v } }
   - do: { get: { node: A, key: x, as: read } }
 `;
 const heldRead = "  - do: { hold: all }\n  - { background: true, do: { get: { node: A, key: x } } }\n";

@@ -219,8 +219,10 @@ describe("a session that was recorded without its long values", () => {
   it("is checked for all other keys, and says so", async () => {
     const sound = session("sound.lightcone", [
       ...long,
-      event(3, "get", "request", "lamp", {}),
-      event(4, "get", "reply", "lamp", { ok: true, values: [] }),
+      event(3, "put", "request", "lamp", { value: "on" }),
+      event(4, "put", "reply", "lamp", { ok: true }),
+      event(5, "get", "request", "lamp", {}),
+      event(6, "get", "reply", "lamp", { ok: true, values: ["on"] }),
     ]);
     const found = await check(sound, "kv");
     expect(found.verdict).toBe("unknown");
