@@ -175,11 +175,12 @@ it.each<[ModelName, string, unknown, unknown]>([
   });
 });
 
+const operation = (f: string, key: string, type: string, value: string | null = null) => [
+  { process: 0, type: "invoke", f, key, value: f === "put" ? value : null },
+  { process: 0, type, f, key, value },
+];
+
 it("is unknown if only the reads of unwritten keys succeed after the last fault", () => {
-  const operation = (f, key, type, value = null) => [
-    { process: 0, type: "invoke", f, key, value: f === "put" ? value : null },
-    { process: 0, type, f, key, value },
-  ];
   const lines = jsonLines(
     ...operation("put", "a", "ok", "1"),
     ...operation("get", "a", "ok", "1"),
