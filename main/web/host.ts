@@ -17,7 +17,7 @@ import { decodeFrame, encodeFrame, eventsToJson, jsonEventsQuery } from "../../s
 import { LabError } from "../../shared/contract/errors.ts";
 import { manualFolder } from "../../shared/contract/manual.ts";
 import { type LabService, serveConnection } from "../../shared/contract/server.ts";
-import { labProtocol } from "../../shared/contract/web-socket.ts";
+import { frameBytesMax, labProtocol } from "../../shared/contract/web-socket.ts";
 import { originForm, tidyPath } from "../http/addressed.ts";
 import { answerHalfClosed } from "../http/half-closed.ts";
 import { allowing } from "../http/methods.ts";
@@ -51,9 +51,6 @@ export interface WebHost {
   readonly url: string;
   close(): Promise<void>;
 }
-
-/** Largest frame that a window may send: a value of the maximum size, with some reserve. */
-const frameBytesMax = 8 * 1024 * 1024;
 
 const launchRefusal =
   'This address works only once, for a few minutes, and for the user who started the lab. Open the address that "lightcone lab" prints.';

@@ -24,6 +24,7 @@ import { LabError, type LabErrorCode, labErrorCodes, type SentError } from "./er
 
 /** Moves frames and knows whether it is connected. No transport knows any command. */
 export interface FrameChannel {
+  /** Throws LabError when the frame cannot be sent. */
   send(frame: ClientFrame): void;
   onFrame(listener: (frame: HostFrame) => void): void;
   /** Calls the listener with each change, and at once when the channel is already connected. */
@@ -89,6 +90,14 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
     return call;
   }
 
+  function send(frame: ClientFrame): void {
+    try {
+      channel.send(frame);
+    } catch (error) {
+      settle(frame.id)?.reject(error as LabError);
+    }
+  }
+
   function failAll(message: string, definite: boolean): void {
     for (const id of pending.keys()) settle(id)?.reject(new LabError("unreachable", message, definite));
   }
@@ -115,7 +124,7 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
         "The connection to the lab was lost before it responded. Check whether the command took effect before you repeat it.",
         false,
       );
-    else if (wasWaiting) for (const call of pending.values()) channel.send(call.frame);
+    else if (wasWaiting) for (const call of pending.values()) send(call.frame);
     for (const listener of stateListeners) listener(connected);
   });
 
@@ -141,7 +150,7 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
       };
       wait();
       pending.set(frame.id, { frame, resolve, reject, cancelTimeout: () => cancelTimeout() });
-      if (state === "open") channel.send(frame);
+      if (state === "open") send(frame);
     });
   }
 

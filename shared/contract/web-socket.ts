@@ -8,12 +8,18 @@
 import type { FrameChannel, Schedule } from "./client.ts";
 import { decodeFrame, encodeFrame, eventsFromJson } from "./codec.ts";
 import type { HostFrame } from "./contract.ts";
+import { badInput } from "./errors.ts";
 
 /**
  * The subprotocol of both ends. The second protocol that a window offers is its token, because browsers cannot put it
  * into a header.
  */
 export const labProtocol = "lightcone";
+
+/** Largest frame that a window may send: a value of the maximum size, with some reserve. */
+export const frameBytesMax = 8 * 1024 * 1024;
+
+const tooLarge = `The command was not sent, because it is larger than the limit of ${frameBytesMax / 2 ** 20} MiB. Use a smaller value or a shorter text.`;
 
 /** The part of the browser's WebSocket that is used here. */
 export interface SocketLike {
@@ -64,7 +70,11 @@ export function webSocketChannel(open: () => SocketLike, schedule: Schedule): Fr
   connect();
 
   return {
-    send: (frame) => socket?.send(encodeFrame(frame)),
+    send(frame) {
+      const bytes = encodeFrame(frame);
+      if (bytes.length > frameBytesMax) throw badInput(tooLarge);
+      socket?.send(bytes);
+    },
     onFrame(listener) {
       onFrame = listener;
     },

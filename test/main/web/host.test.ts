@@ -265,6 +265,21 @@ describe("the browser host", () => {
     await slowHost.close();
   });
 
+  it("is never sent a command that is too large: the call fails, and the connection stays", async () => {
+    const connection = await connectToLab(host.url, open);
+    onTestFinished(() => connection.close());
+    const states: boolean[] = [];
+    connection.onConnected((connected) => states.push(connected));
+    const put = connection.call("data.put", { node: "node-1", key: "k", value: "x".repeat(9e6) } as never);
+    await expect(put).rejects.toMatchObject({
+      code: "bad_input",
+      definite: true,
+      message: expect.stringContaining("not sent, because it is larger than the limit of 8 MiB"),
+    });
+    await expect(connection.call("lab.state")).rejects.toThrow("The test lab has no answer to lab.state.");
+    expect(states).toEqual([]);
+  });
+
   it("drops a window that sends a frame larger than any command", async () => {
     const { origin, token, lab: url } = address;
     const socket = new WebSocket(url, ["lightcone", token], { origin });
