@@ -36,13 +36,17 @@ function openLine(window: BrowserWindow, lab: LabService, documentId: string): D
   let isOpen = true;
   let onFrame: ((frame: unknown) => void) | undefined;
   let onClose: (() => void) | undefined;
-  serveConnection(lab, {
-    send(frame: HostFrame) {
-      if (isOpen && !window.isDestroyed()) window.webContents.send(channels.toWindow, documentId, frame);
+  serveConnection(
+    lab,
+    {
+      send(frame: HostFrame) {
+        if (isOpen && !window.isDestroyed()) window.webContents.send(channels.toWindow, documentId, frame);
+      },
+      onFrame: (listener) => void (onFrame = listener),
+      onClose: (listener) => void (onClose = listener),
     },
-    onFrame: (listener) => void (onFrame = listener),
-    onClose: (listener) => void (onClose = listener),
-  });
+    () => performance.now(),
+  );
   return {
     receive: (frame) => onFrame?.(frame),
     close() {

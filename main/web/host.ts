@@ -1,9 +1,9 @@
 /**
  * The browser host: serves the lab's window as a page on 127.0.0.1, and the lab's contract over a WebSocket.
  *
- * It only passes on frames and files, and knows no commands. `security.ts` decides who may connect. A window that does
- * not read its messages is disconnected when `unreadBytesMax` bytes wait for it. It then reconnects by itself, asks for
- * the state, and fetches the missed events at its own speed, while the lab's memory stays limited.
+ * It only passes on frames and files, and knows no commands. `security.ts` decides who may connect. A client that does
+ * not read its messages is disconnected when `unreadBytesMax` bytes wait for it, so that the lab's memory stays limited.
+ * A window has flow control, and gets there only if it is frozen for hours.
  */
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
@@ -153,16 +153,20 @@ const pathOf = ({ url = "" }: IncomingMessage) => tidyPath(originForm(url).repla
 function serveWindow(lab: LabService, socket: WebSocket, unreadBytesMax: number, wantsJson: boolean): void {
   // After an error, the close event says everything that is needed.
   socket.on("error", () => socket.terminate());
-  serveConnection(lab, {
-    send(frame) {
-      if (socket.readyState !== socket.OPEN) return;
-      if (socket.bufferedAmount > unreadBytesMax) socket.terminate();
-      else socket.send(encodeFrame(wantsJson ? eventsToJson(frame) : frame));
+  serveConnection(
+    lab,
+    {
+      send(frame) {
+        if (socket.readyState !== socket.OPEN) return;
+        if (socket.bufferedAmount > unreadBytesMax) socket.terminate();
+        else socket.send(encodeFrame(wantsJson ? eventsToJson(frame) : frame));
+      },
+      onFrame: (listener) =>
+        void socket.on("message", (data: Buffer, isBinary) => listener(isBinary ? decodeFrame(data) : null)),
+      onClose: (listener) => void socket.on("close", listener),
     },
-    onFrame: (listener) =>
-      void socket.on("message", (data: Buffer, isBinary) => listener(isBinary ? decodeFrame(data) : null)),
-    onClose: (listener) => void socket.on("close", listener),
-  });
+    () => performance.now(),
+  );
 }
 
 function listen(server: Server, port: number, address: ListenAddress): Promise<number> {

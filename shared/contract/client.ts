@@ -39,6 +39,11 @@ export interface ConnectionOptions {
   readonly schedule: Schedule;
   /** Longest wait for any answer. Starting a large cluster or copying a large session takes seconds. */
   readonly timeoutMs?: number;
+  /**
+   * Turns flow control (./flow.ts) on, so that events may be skipped. A batch counts as processed when the promises that
+   * its listeners return have settled.
+   */
+  readonly acknowledges?: boolean;
 }
 
 interface PendingCall {
@@ -73,7 +78,7 @@ const nothing = () => {};
 export function createConnection(channel: FrameChannel, options: ConnectionOptions): LabConnection {
   const timeoutMs = options.timeoutMs ?? 30_000;
   const pending = new Map<number, PendingCall>();
-  const listeners = new Map<string, Set<(payload: never) => void>>();
+  const listeners = new Map<string, Set<(payload: never) => unknown>>();
   const stateListeners = new Set<(connected: boolean) => void>();
   let state: "connecting" | "open" | "lost" = "connecting";
   let lastId = 0;
@@ -82,6 +87,8 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
   let isByHand = false;
   /** The value of `received` when delivery by hand has last ended. */
   let handEnded = 0;
+  /** Each connection numbers its batches anew. */
+  let flow = { processed: 0 };
 
   function settle(id: number): PendingCall | undefined {
     const call = pending.get(id);
@@ -102,6 +109,15 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
     for (const id of pending.keys()) settle(id)?.reject(new LabError("unreachable", message, definite));
   }
 
+  /** Batches that are processed together get one acknowledgement. */
+  async function acknowledge(seq: number, work: readonly unknown[]): Promise<void> {
+    const own = flow;
+    await Promise.allSettled(work);
+    own.processed = Math.max(own.processed, seq);
+    await Promise.resolve();
+    if (own === flow && own.processed === seq && state === "open") channel.send({ processed: seq });
+  }
+
   channel.onFrame((frame) => {
     received += 1;
     if (!isHostFrame(frame)) return;
@@ -110,7 +126,12 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
         if (isByHand) handEnded = received;
         isByHand = (frame.payload as LabEvents["state"] | null)?.byHand != null;
       }
-      for (const listener of listeners.get(frame.event) ?? []) listener(frame.payload as never);
+      const work: unknown[] = [];
+      try {
+        for (const listener of listeners.get(frame.event) ?? []) work.push(listener(frame.payload as never));
+      } finally {
+        if (options.acknowledges === true && frame.seq !== undefined) void acknowledge(frame.seq, work);
+      }
     } else if ("error" in frame) settle(frame.id)?.reject(rebuildError(frame.error));
     else settle(frame.id)?.resolve(frame.result);
   });
@@ -119,6 +140,8 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
     const wasWaiting = state === "connecting";
     if (connected === (state === "open") || (wasWaiting && !connected)) return;
     state = connected ? "open" : "lost";
+    flow = { processed: 0 };
+    if (connected && options.acknowledges === true) channel.send({ processed: 0 });
     if (!connected)
       failAll(
         "The connection to the lab was lost before it responded. Check whether the command took effect before you repeat it.",
@@ -128,7 +151,7 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
     for (const listener of stateListeners) listener(connected);
   });
 
-  function call(command: ClientFrame["command"], params: unknown): Promise<unknown> {
+  function call(command: CommandName, params: unknown): Promise<unknown> {
     return new Promise((resolve, reject) => {
       if (state === "lost") {
         reject(
@@ -136,7 +159,7 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
         );
         return;
       }
-      const frame: ClientFrame = { id: ++lastId, command, params };
+      const frame = { id: ++lastId, command, params };
       let cancelTimeout = nothing;
       const wait = () => {
         const before = received;
@@ -156,7 +179,7 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
 
   return {
     call: call as LabConnection["call"],
-    on<Name extends LabEventName>(name: Name, listener: (payload: LabEvents[Name]) => void) {
+    on<Name extends LabEventName>(name: Name, listener: (payload: LabEvents[Name]) => unknown) {
       const set = listeners.get(name) ?? new Set();
       listeners.set(name, set.add(listener));
       return () => void set.delete(listener);

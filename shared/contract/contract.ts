@@ -591,7 +591,7 @@ export interface CommandResults
 export interface LabEvents {
   state: LabState;
   /**
-   * New events of the session that is being recorded, in the order of their ids. A window that stays connected gets
+   * New events of the session that is being recorded, in the order of their ids. A script that stays connected gets
    * them without gaps.
    */
   events: { session: string; events: RecordedEvent[] };
@@ -605,18 +605,21 @@ export interface LabConnection {
   /** Rejects with a LabError. Every call ends: without an answer, the error is "timed_out". */
   call<Name extends CommandName>(name: Name, params: CommandParams<Name>): Promise<CommandResults[Name]>;
   /** Subscribes to an event. Returns the function that ends the subscription. */
-  on<Name extends LabEventName>(name: Name, listener: (payload: LabEvents[Name]) => void): () => void;
+  on<Name extends LabEventName>(name: Name, listener: (payload: LabEvents[Name]) => unknown): () => void;
   /** Calls the listener with false when the connection is lost and with true when it is back. */
   onConnected(listener: (connected: boolean) => void): () => void;
   close(): void;
 }
 
 /** The frames that every message-passing transport carries. They can be cloned and written as MessagePack. */
-export type ClientFrame = { readonly id: number; readonly command: CommandName; readonly params: unknown };
+export type ClientFrame =
+  | { readonly id: number; readonly command: CommandName; readonly params: unknown }
+  /** Acknowledges the batches of events up to this `seq`. */
+  | { readonly processed: number };
 export type HostFrame =
   | { readonly id: number; readonly result: unknown }
   | { readonly id: number; readonly error: SentError }
-  | { readonly event: LabEventName; readonly payload: unknown };
+  | { readonly event: LabEventName; readonly payload: unknown; readonly seq?: number };
 
 /** For each command that cannot work, the sentence with which the lab refuses it. */
 export type Refusals = Readonly<Partial<Record<CommandName, string>>>;

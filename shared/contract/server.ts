@@ -1,8 +1,8 @@
 /**
- * The lab's end of the contract: answers the frames of one window and sends it every event.
+ * The lab's end of the contract: answers the frames of one window and sends it the lab's events.
  *
  * A host creates a channel for each window that it accepts and calls this once for it. Events reach the window in the
- * order in which the lab emitted them. If a frame cannot be understood, the answer is an error when the frame has an
+ * order in which the lab emitted them, unless ./flow.ts holds a batch back. If a frame cannot be understood, the answer is an error when the frame has an
  * id, and a notice otherwise. Without an answer the window would wait for its time-out.
  */
 import { messageOf } from "../text/phrases.ts";
@@ -14,6 +14,7 @@ import {
   type LabEvents,
 } from "./contract.ts";
 import { badInput, LabError, type SentError } from "./errors.ts";
+import { EventFlow } from "./flow.ts";
 
 /** The part of a lab that is needed to serve windows. */
 export interface LabService {
@@ -30,24 +31,26 @@ export interface ServerChannel {
   onClose(listener: () => void): void;
 }
 
-const eventNames: readonly LabEventName[] = ["state", "events", "notice"];
-
-export function serveConnection(lab: LabService, channel: ServerChannel): void {
-  const unsubscribe = eventNames.map((event) =>
-    lab.on(event, (payload: unknown) => channel.send({ event, payload })),
-  );
+/** `now` is any clock in ms. */
+export function serveConnection(lab: LabService, channel: ServerChannel, now: () => number): void {
+  const flow = new EventFlow((payload, seq) => channel.send({ event: "events", payload, seq }), now);
+  const unsubscribe = [
+    lab.on("events", (batch) => flow.push(batch)),
+    lab.on("state", (payload) => channel.send({ event: "state", payload })),
+    lab.on("notice", (payload) => channel.send({ event: "notice", payload })),
+  ];
   channel.onClose(() => {
     for (const stop of unsubscribe) stop();
   });
   channel.onFrame((frame) => {
-    void answer(lab, frame).then((reply) => channel.send(reply));
+    const fields = typeof frame === "object" && frame !== null ? (frame as Record<string, unknown>) : {};
+    if (typeof fields["processed"] === "number") flow.acknowledge(fields["processed"]);
+    else void answer(lab, fields).then((reply) => channel.send(reply));
   });
 }
 
 /** Never rejects, because every failure becomes the answer. */
-async function answer(lab: LabService, frame: unknown): Promise<HostFrame> {
-  const fields = typeof frame === "object" && frame !== null ? (frame as Record<string, unknown>) : {};
-  const { id, command, params } = fields;
+async function answer(lab: LabService, { id, command, params }: Record<string, unknown>): Promise<HostFrame> {
   if (typeof id !== "number") {
     const text = "The lab received a message it does not understand. Reload the window.";
     return { event: "notice", payload: { level: "warning", text } };

@@ -1,9 +1,8 @@
 /**
  * A window's connection to the lab over a WebSocket. It opens the socket, and opens it again when it was lost.
  *
- * The lab closes the connection of a window that reads too slowly, because it does not queue messages without limit. So
- * reconnecting is the normal way to get a fresh state, not an emergency. The waits between attempts grow to two seconds
- * at most, so that a restarted lab finds its window again while the person still looks at it.
+ * The waits between attempts grow to two seconds at most, so that a restarted lab finds its window again while the
+ * person still looks at it.
  */
 import type { FrameChannel, Schedule } from "./client.ts";
 import { decodeFrame, encodeFrame, eventsFromJson } from "./codec.ts";

@@ -21,6 +21,7 @@ import { joinedLab } from "./joined-lab.ts";
 import { fullFlush, logAppend, logAppendGroup, logAppendSync, logReplay, logValidate } from "./log.ts";
 import { busy, calm, detectKill, formFive } from "./membership.ts";
 import { merkle, merkleUpdate } from "./merkle.ts";
+import { killDrawn, pageHeap, pictureAgeBusy, pictureAgeQuiet } from "./overload.ts";
 import { htmlPage } from "./page.ts";
 import { reportPage } from "./report-page.ts";
 import { proofs } from "./proofs.ts";
@@ -38,7 +39,7 @@ import { sizeOfCluster, sizeOfStore, sizeOfValues } from "./size.ts";
 import { shortCommands, startToCluster } from "./start.ts";
 import { storageMillion } from "./storage-view.ts";
 import { systemEtcd, systemLatency } from "./system.ts";
-import { eventToScreen, frames, framesSlow, pageMemory } from "./window.ts";
+import { eventToScreen, frames, framesSlow } from "./window.ts";
 import { digests } from "./digests.ts";
 import { causes } from "./causes.ts";
 import { loadedCode } from "./loaded-code.ts";
@@ -124,7 +125,10 @@ const longBenches: Record<string, () => Promise<void>> = {
   "calm-10min": calm,
   "busy-10min": busy,
   "faults-30min": faults,
-  "page-memory-10min": pageMemory,
+  "kill-drawn": killDrawn,
+  "picture-age": pictureAgeQuiet,
+  "picture-age-busy": pictureAgeBusy,
+  "page-heap": pageHeap,
   "open-10-million": tenMillion,
   "live-5000-10min": liveTenMinutes,
   "four-hours": fourHours,

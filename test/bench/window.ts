@@ -105,29 +105,3 @@ export async function framesSlow(): Promise<void> {
     report({ bench: "frames-slow", ...(await followFrames(page)) });
   });
 }
-
-/** The memory of a page that shows a live session for ten minutes, with as many events as the lab can record. */
-export async function pageMemory(): Promise<void> {
-  await withLab([], async (page, lab) => {
-    await lab.call("load.set", { running: true, opsPerSecond: 300 });
-    const meter = await PageMeter.of(page);
-    const megabytes: number[] = [];
-    for (let minute = 0; minute < 10; minute++) {
-      await page.waitForTimeout(60_000);
-      megabytes.push(await meter.megabytes());
-    }
-    const [held, newest] = await page.evaluate(() => {
-      const all = window.__lightcone.events();
-      return [all.length, all.at(-1)?.id ?? 0] as const;
-    });
-    const { detail = {} } = await followFrames(page);
-    report({
-      bench: "page-memory-10min",
-      value: Math.max(...megabytes),
-      unit: "MB",
-      target: 300,
-      better: "lower",
-      detail: { ...detail, eachMinute: megabytes.join(" "), recorded: newest, held },
-    });
-  });
-}

@@ -79,8 +79,8 @@ type Answers = {
   [Name in CommandName]?: (params: never) => CommandResults[Name] | Promise<CommandResults[Name]>;
 };
 
-/** Answers `lab.state` and for events by itself; the rest as a test says. */
-export function createFakeLab(nodeCount = 3) {
+/** Answers `lab.state` and for events by itself; the rest as a test says. `keepsStates`: the present has only the newest events. */
+export function createFakeLab(nodeCount = 3, keepsStates = false) {
   let state = stateOf(nodeCount, sessionOf("live"));
   const events = new Map<string, RecordedEvent[]>([["live", []]]);
   const listeners = new Map<string, Set<(payload: never) => void>>();
@@ -129,6 +129,11 @@ export function createFakeLab(nodeCount = 3) {
           const { start, next } = keyframes.around(at);
           const piece = all.filter(({ id }) => id >= (start?.keyframe.from ?? 1) && id < next);
           return { events: piece, last: all.at(-1)?.id ?? 0, start } as CommandResults[Name];
+        }
+        if (before === Infinity && keepsStates) {
+          const keyframes = new Keyframes({ delayMs: 5, interval: 10 });
+          keyframes.take(all);
+          return { ...keyframes.newest(), last: all.at(-1)?.id ?? 0 } as CommandResults[Name];
         }
         const piece = all.filter((event) => event.id < before);
         return { events: piece, last: all.at(-1)?.id ?? 0, start: null } as CommandResults[Name];

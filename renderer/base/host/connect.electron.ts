@@ -11,5 +11,5 @@ declare global {
 }
 
 export function connectElectron(bridge: LightconeBridge): LabConnection {
-  return createConnection(bridgeChannel(bridge), { schedule: scheduleInWindow });
+  return createConnection(bridgeChannel(bridge), { schedule: scheduleInWindow, acknowledges: true });
 }

@@ -66,6 +66,6 @@ export function connectWeb(token: string, onRefused: () => void): LabConnection 
     connection.close();
   }
   const channel = webSocketChannel(open, scheduleInWindow);
-  const connection = createConnection(channel, { schedule: scheduleInWindow });
+  const connection = createConnection(channel, { schedule: scheduleInWindow, acknowledges: true });
   return connection;
 }

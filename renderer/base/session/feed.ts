@@ -1,3 +1,4 @@
+import { inFlightEventsMax } from "../../../shared/contract/flow.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
 import type { Keyframe, Opening } from "../../../shared/trace/event-log.ts";
@@ -7,6 +8,10 @@ import type { PieceStart } from "../../../shared/trace/state/keyframes.ts";
 export interface FeedSink {
   /** Forgets all events so far. The session begins again, from its beginning or with the present. */
   begin(opening: Opening | null): void;
+  /** Like `begin`, but the session goes on with the present after a gap, and what the user has chosen stays. */
+  skip(opening: Opening | null): void;
+  /** Whether so many more events fit into the page's memory. */
+  hasRoomFor(events: number): boolean;
   /**
    * Takes new events. Each event comes once. Present events come in the order of their ids, and pieces of the past come
    * before all others.
@@ -21,8 +26,8 @@ export interface FeedSink {
 
 /** The number of events that the page holds. An event takes about 550 bytes with its indexes, on 16 nodes. */
 export interface PageMemory {
-  /** Of the live session, the newest events. When there are twice as many, the older half leaves the memory. */
-  readonly kept: number;
+  /** Of one session. Before a session that is being recorded gets there, its older half leaves the memory. */
+  readonly max: number;
   /** Of another part, the events before and after the moment that somebody looks at. */
   readonly reach: number;
 }
@@ -34,8 +39,6 @@ export interface SessionFeed {
   /** Reads what is missing. */
   read(): Promise<void>;
   stop(): void;
-  /** Takes new events that the lab has sent. */
-  pushed(events: readonly RecordedEvent[]): void;
   disconnected(): void;
 }
 
@@ -55,15 +58,13 @@ export interface FeedSource {
   around(at: TimeMs): Promise<Page & { readonly start: PieceStart | null }>;
 }
 
-/** If more events than this are missing, the feed shows the present first instead of reading them. */
-const gapMax = 20_000;
-
 /**
  * Reads one session. A recording is read from its beginning. The live session is read from its end: first the present,
  * then its past in pieces, while the lab sends new events. Of a long past, only the newest part is read.
  *
- * Events that the lab sends before the present has been read have to wait. Ids that were already delivered are dropped,
- * so no event comes twice. After a lost connection, reading continues after the last id, so no event is missed.
+ * Ids show what is new and what is missing, so no event comes twice. Events are missing after a lost connection, and
+ * when the lab has dropped them because the window was behind. A short gap is read. After a long one, or when the memory
+ * is full, the feed skips to the present, and reads no past again.
  */
 export class Feed implements SessionFeed {
   readonly #source: FeedSource;
@@ -72,13 +73,14 @@ export class Feed implements SessionFeed {
   /** Ids of the first and the last delivered event; null before the first delivery. */
   #has: { first: number; last: number } | null = null;
   #isBehind = true;
-  #waiting: RecordedEvent[] = [];
+  /** The last batch that the lab has sent while the present was being read. Earlier ones can be read. */
+  #newest: readonly RecordedEvent[] = [];
   /** Number of the present reading. Starting another one ends it. */
   #run = 0;
   #isRunning = false;
-  readonly #pastMax: number;
+  #pastMax: number;
 
-  /** `pastMax`: about this many events of the past are read. */
+  /** `pastMax`: the past is read until there are about this many events. */
   constructor(source: FeedSource, sink: FeedSink, isLive: boolean, pastMax = Number.POSITIVE_INFINITY) {
     this.#source = source;
     this.#sink = sink;
@@ -99,21 +101,10 @@ export class Feed implements SessionFeed {
       if (run === this.#run) await this.#readPast(run);
       if (run === this.#run) this.#sink.progress(null);
     } catch (error) {
-      if (run !== this.#run) return;
-      // Reading the missing pages will also return these events.
-      this.#waiting = [];
-      this.#sink.failed(error);
+      if (run === this.#run) this.#sink.failed(error);
     } finally {
       if (run === this.#run) this.#isRunning = false;
     }
-  }
-
-  /** Skips the events that have not arrived yet, and continues with the present. */
-  async skipToNow(): Promise<void> {
-    this.stop();
-    this.#isBehind = true;
-    this.#has = null;
-    await this.read();
   }
 
   stop(): void {
@@ -121,9 +112,13 @@ export class Feed implements SessionFeed {
     this.#isRunning = false;
   }
 
+  /** Takes new events that the lab has sent. */
   pushed(events: readonly RecordedEvent[]): void {
-    if (this.#isBehind) this.#waiting.push(...events);
-    else this.#deliver(events);
+    if (!this.#isBehind && this.#follows(events)) return this.#deliver(events);
+    this.#newest = events;
+    if (this.#isBehind) return;
+    this.disconnected();
+    void this.read();
   }
 
   /** A reading that is under way ends, so that the next one begins with the events that were missed. */
@@ -132,8 +127,23 @@ export class Feed implements SessionFeed {
     this.#isBehind = true;
   }
 
+  get #last(): number {
+    return this.#has?.last ?? 0;
+  }
+
+  /** Whether these events can be delivered next. */
+  #follows(events: readonly RecordedEvent[]): boolean {
+    const fresh = (events.at(-1)?.id ?? 0) - this.#last;
+    return fresh <= 0 || (events[0]!.id <= this.#last + 1 && this.#sink.hasRoomFor(fresh));
+  }
+
+  #mustSkip(newestId: number): boolean {
+    const missing = newestId - this.#last;
+    return this.#isLive && missing > 0 && (missing > inFlightEventsMax || !this.#sink.hasRoomFor(missing));
+  }
+
   #deliver(events: readonly RecordedEvent[]): void {
-    const last = this.#has?.last ?? 0;
+    const last = this.#last;
     const fresh =
       events[0] !== undefined && events[0].id > last ? events : events.filter(({ id }) => id > last);
     if (fresh.length === 0) return;
@@ -143,11 +153,13 @@ export class Feed implements SessionFeed {
   }
 
   async #readPresent(run: number): Promise<void> {
-    if (this.#has !== null || !this.#isLive) await this.#readOn(run);
-    else await this.#begin(run);
-    if (run !== this.#run) return;
-    this.#deliver(this.#waiting);
-    this.#waiting = [];
+    do {
+      const isFromEnd = this.#has === null ? this.#isLive : this.#mustSkip(this.#newest.at(-1)?.id ?? 0);
+      await (isFromEnd ? this.#begin(run) : this.#readOn(run));
+      if (run !== this.#run) return;
+    } while (!this.#follows(this.#newest));
+    this.#deliver(this.#newest);
+    this.#newest = [];
     this.#isBehind = false;
   }
 
@@ -155,20 +167,23 @@ export class Feed implements SessionFeed {
   async #readOn(run: number): Promise<void> {
     if (this.#has === null) this.#sink.begin(null);
     for (;;) {
-      const after = this.#has?.last ?? 0;
-      const { events, last } = await this.#source.page(after);
+      const { events, last } = await this.#source.page(this.#last);
       if (run !== this.#run) return;
-      if (this.#isLive && last - after > gapMax) return this.#begin(run);
+      if (this.#mustSkip(last)) return this.#begin(run);
       this.#deliver(events);
       if (events.length === 0 || events.at(-1)!.id >= last) return;
-      this.#sink.progress({ loaded: events.at(-1)!.id, last });
+      if (!this.#isLive) this.#sink.progress({ loaded: events.at(-1)!.id, last });
     }
   }
 
   async #begin(run: number): Promise<void> {
     const { events, last, start } = await this.#source.piece();
     if (run !== this.#run) return;
-    this.#sink.begin(start?.opening ?? null);
+    if (this.#has === null) this.#sink.begin(start?.opening ?? null);
+    else {
+      this.#pastMax = 0;
+      this.#sink.skip(start?.opening ?? null);
+    }
     this.#sink.append(events, start?.keyframe ?? null);
     this.#has = { first: events[0]?.id ?? last + 1, last };
   }
@@ -176,22 +191,18 @@ export class Feed implements SessionFeed {
   /** Reads the past. While one piece is processed, the next one is already requested. */
   async #readPast(run: number): Promise<void> {
     const has = this.#has;
-    if (has === null) return;
-    const until = Math.max(1, has.last - this.#pastMax);
-    if (has.first <= until) return;
-    const reportProgress = () =>
-      this.#sink.progress({ loaded: has.last - has.first + 1, last: has.last - until + 1 });
-    reportProgress();
-    for (let asked = this.#source.piece(has.first); ; asked = this.#source.piece(has.first)) {
+    if (has === null || this.#pastMax === 0) return;
+    const until = () => Math.max(1, has.last + 1 - this.#pastMax);
+    while (has.first > until()) {
+      this.#sink.progress({ loaded: has.last - has.first + 1, last: has.last - until() + 1 });
+      const asked = this.#source.piece(has.first);
       // An error of this request is handled when its piece is needed.
       asked.catch(() => undefined);
       await this.#sink.rested();
       const { events, start } = await asked;
-      if (run !== this.#run || events[0] === undefined) return;
+      if (run !== this.#run || events[0] === undefined || !this.#sink.hasRoomFor(events.length)) return;
       has.first = events[0].id;
       this.#sink.append(events, start?.keyframe ?? null);
-      if (has.first <= until) return;
-      reportProgress();
     }
   }
 }

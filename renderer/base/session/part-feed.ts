@@ -52,9 +52,6 @@ export class PartFeed implements SessionFeed {
     this.#run += 1;
   }
 
-  /** New events belong to the present, and not to this part. */
-  pushed(): void {}
-
   disconnected(): void {
     this.stop();
   }

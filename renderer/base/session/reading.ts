@@ -15,6 +15,12 @@ const pageSize = 1_000;
 /** Number of events that a piece of work between two frames takes in. */
 const stepSize = 1_000;
 const indexPauseMs = 100;
+/** Shares of the room: a long event log is shortened from the first to the second, and a failure is retried after the third. */
+const shortening = { from: 0.9, to: 0.4, retry: 0.02 };
+/** Shortening outruns new events by this factor, so that it ends before the rest of the room is used up. */
+const shorteningSpeed = 7;
+
+type Events = ReturnType<typeof emptyHistory>;
 
 interface Piece {
   readonly events: readonly RecordedEvent[];
@@ -25,15 +31,12 @@ interface Piece {
 export interface ReadingListener {
   /** There are new events to process before the next frame. */
   onNews(): void;
-  /** There are new events, and all of them are messages of failure detection. */
-  onProbes(): void;
+  /** The lab has sent new events, which may wait for more. */
+  onPushed(events: readonly RecordedEvent[]): void;
   /** All events so far are invalid. */
   onBegin(): void;
   onFailed(error: unknown): void;
 }
-
-const isProbe = ({ op, type }: RecordedEvent) =>
-  op === "membership" && (type === "send" || type === "receive");
 
 const sourceOf = (connection: LabConnection, session: string): FeedSource => {
   const piece = async (place: { readonly before?: number; readonly at?: TimeMs }) => {
@@ -57,11 +60,12 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
   readonly #source: FeedSource;
   #queue: Piece[] = [];
   #loading = this.loading;
+  /** The event log that the queue is for, after a skip. It replaces `events` when it has its first events. */
+  #next: Events | null = null;
   #isWhole = false;
   #isShortening = false;
-  /** When there are twice as many events, the older half leaves the memory. */
-  readonly #kept: number;
-  #max: number;
+  /** After a failure, the size at which shortening is tried again. */
+  #retryAt = 0;
   #resting: (() => void)[] = [];
 
   constructor(
@@ -69,23 +73,30 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
     session: string,
     makeFeed: (source: FeedSource, sink: FeedSink) => SomeFeed,
     listener: ReadingListener,
-    kept: number,
+    eventsMax: number,
   ) {
-    this.#kept = kept;
-    this.#max = 2 * kept;
     this.session = session;
     this.#source = sourceOf(connection, session);
     const sink = {
       begin: (opening: Opening | null) => {
         this.#queue = [];
+        this.#next = null;
         this.events = emptyHistory(opening);
         this.loading = this.#loading = { loaded: 0, last: 0 };
         this.#isWhole = false;
         listener.onBegin();
       },
+      skip: (opening: Opening | null) => {
+        this.#queue = [];
+        this.#next = emptyHistory(opening);
+      },
+      hasRoomFor: (more: number) => {
+        const { size } = (this.#next ?? this.events).eventLog;
+        return this.#queue.reduce((sum, { events }) => sum + events.length, size + more) <= eventsMax;
+      },
       append: (events: readonly RecordedEvent[], keyframe: Keyframe | null) => {
         this.#queue.push({ events, keyframe });
-        if (this.#isWhole && events.every(isProbe)) listener.onProbes();
+        if (this.#isWhole && this.#next === null) listener.onPushed(events);
         else listener.onNews();
       },
       progress: (loading: LabStore["loading"]) => {
@@ -124,6 +135,8 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
   takeIn(): void {
     const pieces = this.#queue;
     this.#queue = [];
+    if (this.#next !== null) this.#replace(this.#next);
+    this.#next = null;
     const isFirst = this.eventLog.size === 0;
     for (const { events, keyframe } of pieces) this.eventLog.append(events, keyframe);
     // Index now, so that the first click on an event does not stall.
@@ -139,60 +152,63 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
     prepared(this.events);
   }
 
-  get isTooLong(): boolean {
-    return this.#isWhole && !this.#isShortening && this.eventLog.size > this.#max;
+  /** `room`: the number of events that it may hold beside what else the page has. */
+  isTooLong(room: number): boolean {
+    const { size } = this.eventLog;
+    return this.#isWhole && !this.#isShortening && size > Math.max(shortening.from * room, this.#retryAt);
   }
 
   /**
    * Replaces the events by the newer half of them. The indexes of the new half are built step by step between frames,
-   * while the old ones are shown. Returns false when that is not possible now.
+   * while the old ones are shown. If that fails or takes too long, the memory fills up, and the feed skips.
    */
-  async shorten(): Promise<boolean> {
+  async shorten(room: number): Promise<void> {
     this.#isShortening = true;
+    const { eventLog } = this;
+    this.#retryAt = eventLog.size + shortening.retry * room;
+    const oldest = eventLog.all[eventLog.size - Math.ceil(shortening.to * room)]!;
     try {
-      const { eventLog } = this;
-      // If it fails, it is tried again after some more events.
-      this.#max = eventLog.size + this.#kept / 5;
-      const { start } = await this.#source.around(eventLog.all[eventLog.size - this.#kept]!.at);
-      if (start?.opening == null || eventLog !== this.eventLog) return false;
+      const { start } = await this.#source.around(oldest.at).catch(() => ({ start: null }));
+      if (start?.opening == null || eventLog !== this.eventLog) return;
       const next = emptyHistory(start.opening);
       let done = lowerBound(eventLog.all, ({ id }) => id < start.keyframe.from);
-      // The lab keeps fewer states of a cluster with many keys, so the new part may be longer than wanted.
-      this.#max = Math.max(2 * this.#kept, 1.5 * (eventLog.size - done));
+      // The lab keeps fewer states of a cluster with many keys, so the nearest may be too old to gain anything.
+      if (done < eventLog.size / 4) return;
       let { size } = eventLog;
       for (let keyframe: Keyframe | null = start.keyframe; done < eventLog.size; keyframe = null) {
-        // New events may arrive faster than one step for each frame.
-        const events = eventLog.all.slice(done, done + stepSize + 3 * (eventLog.size - size));
+        const events = eventLog.all.slice(done, done + stepSize + shorteningSpeed * (eventLog.size - size));
         size = eventLog.size;
         next.eventLog.append(events, keyframe);
         prepared(next);
         done += events.length;
         if (done < eventLog.size) await this.#rested();
-        if (eventLog !== this.eventLog) return false;
+        if (eventLog !== this.eventLog) return;
       }
-      this.events = { ...next, clocksFrom: this.events.clocksFrom, eventLogVersion: next.eventLog.version };
-      return true;
-    } catch {
-      return false;
+      this.#replace(next);
     } finally {
       this.#isShortening = false;
     }
   }
+
+  #replace(next: Events): void {
+    this.events = { ...next, clocksFrom: this.events.clocksFrom, eventLogVersion: next.eventLog.version };
+    this.#retryAt = 0;
+  }
 }
 
-const indexings = ({ causality, dataCausality, eventLog }: ReturnType<typeof emptyHistory>) => [
+const indexings = ({ causality, dataCausality, eventLog }: Events) => [
   () => dataCausality.catchUp(),
   () => causality.catchUp(),
   () => holdingsOf(eventLog),
   () => readerOf(eventLog).updateIndexes(eventLog),
 ];
 
-function indexed(events: ReturnType<typeof emptyHistory>): void {
+function indexed(events: Events): void {
   for (const index of indexings(events)) index();
 }
 
 /** The first events are painted before they are indexed. A view that needs an index earlier has it made at once. */
-async function indexLater(events: ReturnType<typeof emptyHistory>): Promise<void> {
+async function indexLater(events: Events): Promise<void> {
   await new Promise<void>(beforeNextFrame);
   for (const index of indexings(events)) {
     await new Promise((resolve) => setTimeout(resolve, indexPauseMs));
@@ -200,7 +216,7 @@ async function indexLater(events: ReturnType<typeof emptyHistory>): Promise<void
   }
 }
 
-function prepared(events: ReturnType<typeof emptyHistory>): void {
+function prepared(events: Events): void {
   indexed(events);
   modelAt(events.eventLog, null);
 }

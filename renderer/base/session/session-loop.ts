@@ -11,8 +11,8 @@ import { OpenSessions } from "./open-sessions.ts";
 
 const measureEveryMs = 1_000;
 const joinAgainMs = 1_000;
-/** 13 to 26 minutes at the usual load. */
-const usualMemory: PageMemory = { kept: 125_000, reach: 40_000 };
+/** About 25 minutes at the usual load. */
+const usualMemory: PageMemory = { max: 250_000, reach: 40_000 };
 
 /**
  * Keeps the store up to date: the lab's state, the events of the open session, and the state of the connection.
@@ -47,14 +47,13 @@ export function startSessionLoop(
         meter.count(events, lastEventAt);
         if (labStore.getState().silentSeconds > 0) labStore.setState({ silentSeconds: 0 });
       }
-      [sessions.live, sessions.shown].find((each) => each?.session === session)?.feed.pushed(events);
+      return sessions.take({ session, events });
     }),
     connection.on("notice", (notice) => showToast(notice)),
     connection.onConnected((connected) => {
       if (connected) return void joining.join();
       labStore.setState({ connected: "lost" });
-      sessions.live?.feed.disconnected();
-      sessions.shown?.feed.disconnected();
+      for (const { feed } of sessions.all) feed.disconnected();
     }),
     labStore.subscribe((state, before) => {
       if (state.mode !== before.mode) void sessions.showMode();
@@ -64,7 +63,6 @@ export function startSessionLoop(
   labStore.setState({
     connection,
     files,
-    skipToNow: () => void sessions.live?.feed.skipToNow(),
     lookAt(from, to) {
       sessions.pager.lookAt(from, to);
       return sessions.pager.isPartComing;
@@ -101,8 +99,7 @@ class Joining {
     }
     if (this.#hasShownError) closeErrors();
     this.#hasShownError = false;
-    const { live, shown } = this.#sessions;
-    await Promise.all([live?.feed.read(), shown === live ? null : shown?.feed.read()]);
+    await Promise.all(this.#sessions.all.map(({ feed }) => feed.read()));
   }
 
   end(): void {

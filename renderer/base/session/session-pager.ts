@@ -5,26 +5,42 @@
  * read, and shown instead. The cursor is then always set, so that the panels show that time too. Without a cursor, the
  * present is shown. A long recorded session is opened at its beginning.
  *
+ * The newest part is replaced when it gets too long, and after a skip. If somebody looks at what the new one lacks, the
+ * old one stays in view, like any other older part.
+ *
  * Events in the page are objects: a part is bounded, so columns would save little, and every view reads events. The
  * lab's process reads the file, because a Web Worker would copy each event once more.
  */
 import { create } from "zustand";
 import type { SessionInfo } from "../../../shared/contract/state.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
+import { hasBusyClients, ownRequests, subjectOfEvent } from "../../../shared/trace/clients/latest-request.ts";
+import type { EventLog } from "../../../shared/trace/event-log.ts";
 import type { TimeSpan } from "../../../shared/trace/search/subject.ts";
 import type { Feed, FeedSink, FeedSource, SessionFeed } from "./feed.ts";
 import type { Reading } from "./reading.ts";
-import { labStore, type LabStore } from "../store.ts";
+import { labStore, type LabStore, selectedId } from "../store.ts";
 import { PartFeed } from "./part-feed.ts";
+
+type Changes = Partial<Pick<LabStore, "cursor" | "following" | "subject">>;
 
 /** What is read and shown at the moment. */
 export interface Readings {
-  readonly live: Reading<Feed> | null;
+  /** The newest part of the session that is shown, if that is being recorded. */
+  readonly present: Reading<Feed> | null;
   readonly shown: Reading | null;
   readonly begin: (session: string, makeFeed: (source: FeedSource, sink: FeedSink) => SessionFeed) => Reading;
   /** Shows another part of the same session. What is selected stays, and so does the view. */
-  readonly showPart: (reading: Reading, changes?: Partial<Pick<LabStore, "cursor" | "following">>) => void;
+  readonly showPart: (reading: Reading, changes?: Changes) => void;
 }
+
+/** The feed of a part that has all its events. */
+const stillFeed = (_source: FeedSource, sink: FeedSink): SessionFeed => ({
+  isBehind: false,
+  read: async () => sink.progress(null),
+  stop: () => undefined,
+  disconnected: () => undefined,
+});
 
 const middleOf = ({ from, to }: TimeSpan): TimeMs => (from + to) / 2;
 
@@ -122,15 +138,39 @@ export class SessionPager {
     coming?.reading.takeIn();
     if (coming !== null && coming.reading.eventLog.size > 0) this.#arrive(coming.reading, coming.at);
     else if (coming?.reading.loading === null) this.#cancel();
+    this.showReplacement();
     this.#updateEnd();
-    const live = this.#readings.live;
-    if (live?.isTooLong === true) void this.#shorten(live);
     this.#deselect();
+  }
+
+  /** Must be called when the events of the newest part may have been replaced. */
+  showReplacement(): void {
+    const [live, state] = [this.#live, labStore.getState()];
+    if (live === null || this.#readings.shown !== live || state.eventLog === live.eventLog) return;
+    if (this.#lookedAt(state) >= (live.eventLog.knownFrom ?? Number.NEGATIVE_INFINITY))
+      return this.#readings.showPart(live, withFollowedKey(state, live.eventLog));
+    const { eventLog, causality, dataCausality, eventLogVersion, clocksFrom } = state;
+    const older = this.#readings.begin(live.session, stillFeed);
+    older.events = { eventLog, causality, dataCausality, eventLogVersion, clocksFrom };
+    older.loading = null;
+    const cursor = state.cursor ?? eventLog.last;
+    eventLog.goesOnUntil(live.eventLog.last);
+    this.#readings.showPart(older, { cursor, following: false });
+    void older.feed.read();
+  }
+
+  /** The earliest moment that must stay in view. */
+  #lookedAt({ cursor, following, stoppedAt, eventLog, selection, anchor }: LabStore): TimeMs {
+    if (following) return Number.POSITIVE_INFINITY;
+    const chosen = eventLog.withIds([selectedId({ selection }) ?? 0, anchor ?? 0]).map(({ at }) => at);
+    const viewed = this.#viewed === null ? [] : [middleOf(this.#viewed)];
+    return Math.min(cursor ?? stoppedAt, ...chosen, ...viewed);
   }
 
   /** Must be called when the cursor was removed: shows the present, or the end of a recording. */
   leave(): void {
     this.#cancel();
+    this.#viewed = null;
     const { eventLog, setCursor } = labStore.getState();
     const live = this.#live;
     if (live !== null && this.#readings.shown !== live) this.#readings.showPart(live);
@@ -143,9 +183,8 @@ export class SessionPager {
     this.#viewed = this.#recorded = null;
   }
 
-  /** The live session, if it is the one that is shown. */
   get #live(): Reading<Feed> | null {
-    return labStore.getState().mode.kind === "live" ? this.#readings.live : null;
+    return this.#readings.present;
   }
 
   #begin(session: string, at: TimeMs): Reading {
@@ -198,15 +237,12 @@ export class SessionPager {
     this.#updateEnd();
     if (middleOf(viewed) !== at) this.lookAt(viewed.from, viewed.to);
   }
+}
 
-  /** The older half of a long session leaves the page's memory. */
-  async #shorten(live: Reading): Promise<void> {
-    const isDone = await live.shorten();
-    if (!isDone || this.#live !== live || this.#readings.shown !== live) return;
-    const { cursor, following } = labStore.getState();
-    const at = cursor ?? (following || this.#viewed === null ? null : middleOf(this.#viewed));
-    // What somebody looks at stays, until it has been read separately.
-    if (at === null || live.eventLog.holds(at)) this.#readings.showPart(live);
-    else this.lookAt(this.#viewed?.from ?? at, this.#viewed?.to ?? at);
-  }
+/** The views follow the user's latest request. If the new events lack it, its key stays the subject. */
+function withFollowedKey({ subject, followsLoad, eventLog }: LabStore, next: EventLog): Changes {
+  if (subject !== null || followsLoad || ownRequests(next)().length > 0) return {};
+  const request = ownRequests(eventLog)().at(-1);
+  if (request === undefined || hasBusyClients(eventLog)) return {};
+  return { subject: { ...subjectOfEvent(eventLog, request), request: null, row: null } };
 }

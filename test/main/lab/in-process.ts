@@ -46,11 +46,15 @@ function connectInProcess(lab: LabService): { connection: LabConnection; disconn
     if (isOpen) onClose?.();
     isOpen = false;
   };
-  serveConnection(lab, {
-    send: (frame) => isOpen && toClient?.(frame),
-    onFrame: (listener) => (toHost = listener),
-    onClose: (listener) => (onClose = listener),
-  });
+  serveConnection(
+    lab,
+    {
+      send: (frame) => isOpen && toClient?.(frame),
+      onFrame: (listener) => (toHost = listener),
+      onClose: (listener) => (onClose = listener),
+    },
+    () => performance.now(),
+  );
   const connection = createConnection(
     {
       send: (frame) => isOpen && toHost?.(frame),

@@ -33,6 +33,8 @@ it("gives a window that reads the live session from its end every event once", a
       append: (some) => void pieces.unshift(some.map(({ id }) => id)),
       failed: (error) => expect.unreachable(String(error)),
       begin: () => undefined,
+      skip: () => undefined,
+      hasRoomFor: () => true,
       progress: () => undefined,
       rested: () => Promise.resolve(),
     },

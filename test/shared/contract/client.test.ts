@@ -17,12 +17,16 @@ contractSuite("function calls", async (lab) => {
   let line = 0;
   const connect = () => {
     const mine = ++line;
-    serveConnection(lab, {
-      send: (frame) => queueMicrotask(() => mine === line && onFrame(structuredClone(frame))),
-      onFrame: (listener) =>
-        void (toHost = (frame) => queueMicrotask(() => mine === line && listener(structuredClone(frame)))),
-      onClose: (listener) => void (hangUp = listener),
-    });
+    serveConnection(
+      lab,
+      {
+        send: (frame) => queueMicrotask(() => mine === line && onFrame(structuredClone(frame))),
+        onFrame: (listener) =>
+          void (toHost = (frame) => queueMicrotask(() => mine === line && listener(structuredClone(frame)))),
+        onClose: (listener) => void (hangUp = listener),
+      },
+      () => performance.now(),
+    );
     onState(true);
   };
   const disconnect = () => {

@@ -33,6 +33,11 @@ export function manualTimers(): { schedule: Schedule; expire: () => void; count:
 }
 
 const put = (value: string) => ({ node: "node-1", key: "k", value });
+const batchOf = (index: number) =>
+  ({
+    session: "s",
+    events: Array.from({ length: 1_000 }, (_, place) => ({ id: 1_000 * index + place + 1 })),
+  }) as LabEvents["events"];
 const failure = (promise: Promise<unknown>) =>
   promise.then(
     () => expect.unreachable("the call must fail"),
@@ -119,6 +124,33 @@ export function contractSuite(name: string, open: (lab: TestLab) => Promise<Tran
       for (const text of sent) lab.emit("notice", { level: "info", text });
       await connection.call("note", { text: "last" });
       expect(seen).toEqual([...sent, "last"]);
+    });
+
+    it("sends a script every event, although it acknowledges none", async () => {
+      const ids: number[] = [];
+      connection.on("events", ({ events }) => ids.push(...events.map(({ id }) => id)));
+      await answered();
+      for (let batch = 0; batch < 20; batch++) lab.emit("events", batchOf(batch));
+      await answered();
+      expect(ids).toEqual(Array.from({ length: 20_000 }, (_, index) => index + 1));
+    });
+
+    it("lets answers and states overtake the events that a window has no time for", async () => {
+      await closeWindow();
+      isGone = false;
+      transport = await open(lab);
+      connection = createConnection(transport.channel, { schedule: timers.schedule, acknowledges: true });
+      const processed = Promise.withResolvers<void>();
+      const seen: (number | string)[] = [];
+      connection.on("events", ({ events }) => (seen.push(events.at(-1)!.id), processed.promise));
+      connection.on("state", () => seen.push("state"));
+      await answered();
+      for (let batch = 0; batch < 7; batch++) lab.emit("events", batchOf(batch));
+      lab.emit("state", {} as LabEvents["state"]);
+      await answered();
+      expect(seen).toEqual([1_000, 2_000, 3_000, 4_000, "state"]);
+      processed.resolve();
+      await eventually(() => expect(seen.slice(5)).toEqual([5_000, 6_000, 7_000]));
     });
 
     it("delivers an event to each listener of its name until that one unsubscribes", async () => {

@@ -12,7 +12,15 @@ async function turn(): Promise<void> {
 }
 
 /** A feed whose answers wait until the test lets them through. */
-function setUp({ isLive, pageSize = 3 }: { readonly isLive: boolean; readonly pageSize?: number }) {
+function setUp({
+  isLive,
+  pageSize = 3,
+  max = Infinity,
+}: {
+  isLive: boolean;
+  pageSize?: number;
+  max?: number;
+}) {
   let stored: RecordedEvent[] = [];
   const gates: PromiseWithResolvers<void>[] = [];
   const shown: number[] = [];
@@ -40,6 +48,11 @@ function setUp({ isLive, pageSize = 3 }: { readonly isLive: boolean; readonly pa
         shown.length = 0;
         log.push("begin");
       },
+      skip() {
+        shown.length = 0;
+        log.push("skip");
+      },
+      hasRoomFor: (events) => shown.length + events <= max,
       append(events) {
         const ids = events.map(({ id }) => id);
         if (ids.at(-1)! < (shown[0] ?? 0)) shown.unshift(...ids);
@@ -137,23 +150,51 @@ describe("the feed of the live session", () => {
     await answer();
     await answer();
     expect(shown).toEqual([40_002, 40_003, 40_004]);
-    expect(log.slice(0, 3)).toEqual(["begin", "done", "begin"]);
+    expect(log.slice(0, 3)).toEqual(["begin", "done", "skip"]);
   });
 
-  it("skips to now: nothing of what had not arrived is shown, and the past is read again", async () => {
-    const { feed, store, shown, answer } = setUp({ isLive: true, pageSize: 2 });
+  it("reads a short gap in what the lab sends", async () => {
+    const { feed, store, shown, log, answer } = setUp({ isLive: true, pageSize: 2 });
     store(range(1, 2));
     void feed.read();
     await answer();
     store(range(1, 6));
-    void feed.skipToNow();
-    feed.pushed(range(3, 4));
+    feed.pushed(range(6, 6));
+    expect(shown).toEqual([1, 2]);
     await answer();
-    expect(shown).toEqual([5, 6]);
-    feed.pushed(range(5, 7));
-    expect(shown).toEqual([5, 6, 7]);
     await answer();
-    expect(shown).toEqual([3, 4, 5, 6, 7]);
+    expect(shown).toEqual([1, 2, 3, 4, 5, 6]);
+    expect(log).not.toContain("skip");
+  });
+
+  it("skips a long gap, and reads no past, not even after a lost connection", async () => {
+    const { feed, store, shown, answer } = setUp({ isLive: true, pageSize: 2 });
+    store(range(1, 2));
+    void feed.read();
+    await answer();
+    store(range(1, 9_000));
+    feed.pushed(range(8_990, 8_991));
+    feed.pushed(range(9_000, 9_001));
+    await answer();
+    expect(shown).toEqual([8_999, 9_000, 9_001]);
+    feed.disconnected();
+    void feed.read();
+    for (let round = 0; round < 3; round++) await answer();
+    expect([shown, feed.isBehind]).toEqual([[8_999, 9_000, 9_001], false]);
+  });
+
+  it("takes nothing into a full memory while the lab does not answer, and then skips", async () => {
+    const { feed, store, shown, answer, refuse } = setUp({ isLive: true, pageSize: 2, max: 4 });
+    store(range(1, 2));
+    void feed.read();
+    await answer();
+    store(range(1, 20));
+    for (let id = 3; id <= 20; id++) feed.pushed(range(id, id));
+    await refuse();
+    expect(shown).toEqual([1, 2, 3, 4]);
+    void feed.read();
+    await answer();
+    expect(shown).toEqual([19, 20]);
   });
 
   it("says what went wrong, and reads what is missing when it is asked again", async () => {

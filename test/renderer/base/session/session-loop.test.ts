@@ -1,8 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { behindText } from "../../../../renderer/base/session/past.ts";
 import type { PageMemory } from "../../../../renderer/base/session/feed.ts";
 import { type SessionLoop, startSessionLoop } from "../../../../renderer/base/session/session-loop.ts";
-import { currentOutline } from "../../../../renderer/base/session/use-outline.ts";
+import { comesFromLab, currentOutline } from "../../../../renderer/base/session/use-outline.ts";
 import type { Files } from "../../../../renderer/base/host/files.ts";
 import { labStore } from "../../../../renderer/base/store.ts";
 import { useToasts } from "../../../../renderer/base/toasts.ts";
@@ -10,6 +9,7 @@ import { useReplay } from "../../../../renderer/session/replay.ts";
 import { addedSlideCommands } from "../../../../renderer/slides/added/commands.ts";
 import { LabError } from "../../../../shared/contract/errors.ts";
 import { labLane, type RecordedEvent } from "../../../../shared/events/event.ts";
+import { asKey, asRequestId } from "../../../../shared/ids.ts";
 import { createFakeLab, eventOf, sessionOf } from "../../fake-lab.ts";
 
 const files: Files = {
@@ -27,15 +27,13 @@ const spanShown = () => [idsShown()[0], idsShown().at(-1)];
 const loops: SessionLoop[] = [];
 
 async function start(recorded = 3, memory?: PageMemory) {
-  const fake = createFakeLab();
+  const fake = createFakeLab(3, memory !== undefined);
   fake.record("live", range(1, recorded));
   const loop = startSessionLoop(fake.connection, files, memory);
   loops.push(loop);
   await loop.settled();
   return { fake, loop };
 }
-
-const nextSecond = () => vi.advanceTimersByTime(1_000);
 
 const failing = (reason: LabError) => () => Promise.reject(reason);
 const timedOut = failing(new LabError("timed_out", "The lab did not answer.", false));
@@ -206,19 +204,72 @@ describe("the window's tie to the lab", () => {
     expect(useToasts.getState().toasts).toEqual([]);
   });
 
-  it("says how far it has fallen behind, and skips to now", async () => {
-    const { fake, loop } = await start();
-    fake.push("live", [eventOf(4, { at: 100_000 })]);
-    nextSecond();
-    expect(behindText(labStore.getState())).toBeNull();
-    fake.push("live", [eventOf(5, { at: 40_000 })]);
-    nextSecond();
-    expect(behindText(labStore.getState())).toBe("60 s");
-    const { eventLog, skipToNow } = labStore.getState();
-    skipToNow();
-    await loop.settled();
-    expect(labStore.getState().eventLog).not.toBe(eventLog);
-    expect(idsShown()).toEqual([1, 2, 3, 4, 5]);
+  describe("when the lab has dropped events", () => {
+    const memory = { max: 100_000, reach: 20 };
+    async function startShort() {
+      const lab = await start(0, memory);
+      const request = eventOf(30, {
+        name: "request",
+        op: "put",
+        key: asKey("cart"),
+        request: asRequestId("r"),
+      });
+      lab.fake.push("live", [...range(1, 29), request]);
+      await lab.loop.settled();
+      const skip = async () => {
+        lab.fake.record("live", range(31, 9_000));
+        lab.fake.calls.length = 0;
+        lab.fake.push("live", range(9_001, 9_001));
+        await expect.poll(() => labStore.getState().eventLog.last).toBe(10_001);
+        await lab.loop.settled();
+      };
+      return { ...lab, skip };
+    }
+    const reads = ({ calls }: ReturnType<typeof createFakeLab>) =>
+      calls.filter(({ name }) => name === "events.page" || name === "events.piece");
+
+    it("shows the present, with the same key and numbering, and reads no past", async () => {
+      const { fake, skip } = await startShort();
+      labStore.setState({ clocksFrom: 1_005, eventClock: "node", selection: { kind: "node", id: "node-1" } });
+      const { selection } = labStore.getState();
+      await skip();
+      expect(spanShown()).toEqual([8_996, 9_001]);
+      expect(labStore.getState()).toMatchObject({
+        following: true,
+        cursor: null,
+        loading: null,
+        clocksFrom: 1_005,
+        eventClock: "node",
+        selection,
+        subject: { key: "cart" },
+      });
+      expect(reads(fake)).toEqual([{ name: "events.piece", params: { session: "live" } }]);
+      expect(comesFromLab(labStore.getState())).toBe(true);
+    });
+
+    it("loads the gap on demand", async () => {
+      const { skip } = await startShort();
+      await skip();
+      labStore.getState().setCursor(5_000);
+      await expect.poll(idsShown).toContain(4_000);
+      expect(labStore.getState().cursor).toBe(5_000);
+    });
+
+    it.each([
+      ["moment", () => labStore.getState().setCursor(1_010), 1_010],
+      ["selected event", () => labStore.getState().follow(false), 1_030],
+    ])("keeps the %s, until the user follows the present again", async (_, choose, cursor) => {
+      const { fake, skip } = await startShort();
+      const selection = { kind: "event", id: 7 } as const;
+      labStore.getState().select(selection);
+      choose();
+      await skip();
+      expect(labStore.getState()).toMatchObject({ cursor, selection, following: false, loading: null });
+      expect(spanShown()).toEqual([1, 30]);
+      expect(reads(fake)).toHaveLength(1);
+      labStore.getState().follow(true);
+      expect(spanShown()).toEqual([8_996, 9_001]);
+    });
   });
 
   it("shows a recording by the same path, untouched by what goes on, and returns to the present", async () => {
@@ -295,7 +346,7 @@ describe("the window's tie to the lab", () => {
   });
 
   describe("with a session that is longer than the page's memory", () => {
-    const memory = { kept: 50, reach: 20 };
+    const memory = { max: 140, reach: 20 };
     /** 130 events in the page, then one more: the older half leaves. */
     async function startLong() {
       const lab = await start(0, memory);
@@ -317,6 +368,28 @@ describe("the window's tie to the lab", () => {
       fake.push("live", range(131, 133));
       await loop.settled();
       expect(spanShown()).toEqual([first, 133]);
+    });
+
+    it.each([
+      ["the lab keeps no states", "live", () => Promise.resolve({ events: [], last: 0, start: null })],
+      ["the lab does not answer", "live", () => new Promise<never>(() => {})],
+      ["the run of a scenario is open", "run", undefined],
+    ])("never holds more than its limit when %s", async (_, session, piece) => {
+      const { fake, loop } = await start(0, memory);
+      if (session === "run") labStore.getState().openRecorded(sessionOf("run"));
+      await loop.settled();
+      const call = fake.connection.call.bind(fake.connection);
+      if (piece !== undefined)
+        fake.connection.call = (name, params) => ("at" in params ? piece() : call(name, params));
+      const sizes: number[] = [];
+      const stop = labStore.subscribe(({ eventLog }) => sizes.push(eventLog.size));
+      for (let id = 1; id <= 600; id += 6) {
+        fake.push(session, range(id, id + 5));
+        await loop.settled();
+      }
+      stop();
+      expect(Math.max(...sizes)).toBeLessThanOrEqual(memory.max);
+      expect(idsShown().at(-1)).toBe(600);
     });
 
     it("has the outline of the whole session, and says why its steps cannot all become slides", async () => {
@@ -443,7 +516,9 @@ describe("the window's tie to the lab", () => {
     });
 
     it("keeps an older part in view while newer events push it out of the memory", async () => {
-      const { fake, loop } = await start(90, memory);
+      const { fake, loop } = await start(0, memory);
+      fake.push("live", range(1, 90));
+      await loop.settled();
       labStore.getState().setCursor(1_005);
       for (let id = 91; id <= 140; id += 10) {
         fake.push("live", range(id, id + 9));
