@@ -43,9 +43,10 @@ export function mayPassWithGaps(model: string, history: History, circumstances: 
   const { allowsGaps = false, isScript = false, isOneKey = false, missing = [] } = circumstances;
   if (!allowsGaps || missing.length > 0) return false;
   const observed = observe(model, history, circumstances);
-  if (!observed.answers.some(isAnsweredRead) || isVacuous(observed)) return false;
+  if (!observed.answers.some(isAnsweredRead)) return false;
   if (circumstances.seeksAnomaly === true) return !history.some(isWrite) || history.some(isAcknowledged);
   return (
+    !isVacuous(observed) &&
     (isOneKey || neverSucceeded(observed).length === 0) &&
     isReadAfterWrite(observed) &&
     unreadAfterFaults(observed).length === 0 &&
