@@ -3,7 +3,7 @@
  *
  * It only passes on frames and files, and knows no commands. `security.ts` decides who may connect. A client that does
  * not read its messages is disconnected when `unreadBytesMax` bytes wait for it, so that the lab's memory stays limited.
- * A window has flow control, and gets there only if it is frozen for hours.
+ * A window never gets there, because it has flow control.
  */
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";

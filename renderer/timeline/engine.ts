@@ -13,6 +13,7 @@ import { lowerBound } from "../../shared/trace/event-log.ts";
 import { selectedId, selectedEvent } from "../base/store.ts";
 import { BeliefIndex } from "./belief-index.ts";
 import { Camera } from "./navigation/camera.ts";
+import { cursorMovedTo } from "./navigation/cursor.ts";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { latestEventOf } from "../../shared/pictures/story/true-past.ts";
 import { eventClockOf } from "../base/event-clock.ts";
@@ -160,7 +161,8 @@ export class Engine {
       this.stack.wanted =
         input.selection?.kind === "node" ? input.selection.node : (selectedEvent(input)?.node ?? null);
     if (input.follow && !before.follow) this.camera.widen();
-    if (input.cursor !== before.cursor && input.cursor !== null) this.camera.keepInSight(input.cursor);
+    const cursor = cursorMovedTo(input, before);
+    if (cursor !== null) this.camera.keepInSight(cursor);
     this.stale();
   }
 

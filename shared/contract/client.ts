@@ -40,7 +40,7 @@ export interface ConnectionOptions {
   /** Longest wait for any answer. Starting a large cluster or copying a large session takes seconds. */
   readonly timeoutMs?: number;
   /**
-   * Turns flow control (./flow.ts) on, so that events may be skipped. A batch counts as processed when the promises that
+   * Turns flow control (./flow.ts) on, so that events may be skipped. A frame counts as processed when the promises that
    * its listeners return have settled.
    */
   readonly acknowledges?: boolean;
@@ -87,8 +87,8 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
   let isByHand = false;
   /** The value of `received` when delivery by hand has last ended. */
   let handEnded = 0;
-  /** Each connection numbers its batches anew. */
-  let flow = { processed: 0 };
+  /** The last `seq` of each event that was processed. Each connection counts anew. */
+  let processed = new Map<LabEventName, number>();
 
   function settle(id: number): PendingCall | undefined {
     const call = pending.get(id);
@@ -109,13 +109,14 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
     for (const id of pending.keys()) settle(id)?.reject(new LabError("unreachable", message, definite));
   }
 
-  /** Batches that are processed together get one acknowledgement. */
-  async function acknowledge(seq: number, work: readonly unknown[]): Promise<void> {
-    const own = flow;
+  /** Frames that are processed together get one acknowledgement. */
+  async function acknowledge(event: LabEventName, seq: number, work: readonly unknown[]): Promise<void> {
+    const own = processed;
     await Promise.allSettled(work);
-    own.processed = Math.max(own.processed, seq);
+    own.set(event, Math.max(own.get(event) ?? 0, seq));
     await Promise.resolve();
-    if (own === flow && own.processed === seq && state === "open") channel.send({ processed: seq });
+    if (own === processed && own.get(event) === seq && state === "open")
+      channel.send({ event, processed: seq });
   }
 
   channel.onFrame((frame) => {
@@ -130,7 +131,8 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
       try {
         for (const listener of listeners.get(frame.event) ?? []) work.push(listener(frame.payload as never));
       } finally {
-        if (options.acknowledges === true && frame.seq !== undefined) void acknowledge(frame.seq, work);
+        if (options.acknowledges === true && frame.seq !== undefined)
+          void acknowledge(frame.event, frame.seq, work);
       }
     } else if ("error" in frame) settle(frame.id)?.reject(rebuildError(frame.error));
     else settle(frame.id)?.resolve(frame.result);
@@ -140,8 +142,9 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
     const wasWaiting = state === "connecting";
     if (connected === (state === "open") || (wasWaiting && !connected)) return;
     state = connected ? "open" : "lost";
-    flow = { processed: 0 };
-    if (connected && options.acknowledges === true) channel.send({ processed: 0 });
+    processed = new Map();
+    if (connected && options.acknowledges === true)
+      for (const event of ["events", "state"] as const) channel.send({ event, processed: 0 });
     if (!connected)
       failAll(
         "The connection to the lab was lost before it responded. Check whether the command took effect before you repeat it.",

@@ -614,8 +614,8 @@ export interface LabConnection {
 /** The frames that every message-passing transport carries. They can be cloned and written as MessagePack. */
 export type ClientFrame =
   | { readonly id: number; readonly command: CommandName; readonly params: unknown }
-  /** Acknowledges the batches of events up to this `seq`. */
-  | { readonly processed: number };
+  /** Acknowledges the frames of this event up to the `seq` `processed`. */
+  | { readonly event: LabEventName; readonly processed: number };
 export type HostFrame =
   | { readonly id: number; readonly result: unknown }
   | { readonly id: number; readonly error: SentError }

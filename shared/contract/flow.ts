@@ -1,14 +1,16 @@
 /**
- * Flow control for the events of one connection. Responses and the lab's state share its channel, so the channel must
- * never hold more events than the window can process in a moment.
+ * Flow control for one connection. Responses, events and the lab's state share its channel, so the channel must never
+ * hold more than the window can process in a moment.
  *
  * The window acknowledges each batch that it has processed. While too many events are unacknowledged, later batches
  * wait here, and everything else overtakes them. If the window falls far behind, the waiting batches are dropped, except
  * for the newest of each session. The window sees the gap in the ids, and reads the present instead.
  *
+ * States are acknowledged too, apart from the events. A state that waits is replaced by the next.
+ *
  * Flow control begins with the first acknowledgement. A script sends none, and gets every event.
  */
-import type { LabEvents } from "./contract.ts";
+import type { LabEvents, LabState } from "./contract.ts";
 
 type Batch = LabEvents["events"];
 
@@ -73,5 +75,31 @@ export class EventFlow {
     if (oldest === undefined || this.#now() - oldest.at < behindMsMax) return false;
     const dropped = this.#waiting.slice(0, -1);
     return dropped.reduce((sum, { batch }) => sum + batch.events.length, 0) > inFlightEventsMax;
+  }
+}
+
+/** More than one, so that a change need not wait for a round trip. */
+const inFlightStatesMax = 3;
+
+export class StateFlow {
+  readonly #send: (state: LabState, seq: number) => void;
+  #processed = Number.POSITIVE_INFINITY;
+  #waiting: LabState | null = null;
+  #seq = 0;
+
+  constructor(send: (state: LabState, seq: number) => void) {
+    this.#send = send;
+  }
+
+  push(state: LabState): void {
+    const isFull = this.#seq - this.#processed >= inFlightStatesMax;
+    this.#waiting = isFull ? state : null;
+    if (!isFull) this.#send(state, ++this.#seq);
+  }
+
+  /** 0 begins flow control. The window may have missed the states before it. */
+  acknowledge(seq: number): void {
+    this.#processed = seq === 0 ? this.#seq : seq;
+    if (this.#waiting !== null) this.push(this.#waiting);
   }
 }

@@ -2,7 +2,7 @@
  * The lab's end of the contract: answers the frames of one window and sends it the lab's events.
  *
  * A host creates a channel for each window that it accepts and calls this once for it. Events reach the window in the
- * order in which the lab emitted them, unless ./flow.ts holds a batch back. If a frame cannot be understood, the answer is an error when the frame has an
+ * order in which the lab emitted them, unless ./flow.ts holds one back. If a frame cannot be understood, the answer is an error when the frame has an
  * id, and a notice otherwise. Without an answer the window would wait for its time-out.
  */
 import { messageOf } from "../text/phrases.ts";
@@ -14,7 +14,7 @@ import {
   type LabEvents,
 } from "./contract.ts";
 import { badInput, LabError, type SentError } from "./errors.ts";
-import { EventFlow } from "./flow.ts";
+import { EventFlow, StateFlow } from "./flow.ts";
 
 /** The part of a lab that is needed to serve windows. */
 export interface LabService {
@@ -33,10 +33,11 @@ export interface ServerChannel {
 
 /** `now` is any clock in ms. */
 export function serveConnection(lab: LabService, channel: ServerChannel, now: () => number): void {
-  const flow = new EventFlow((payload, seq) => channel.send({ event: "events", payload, seq }), now);
+  const events = new EventFlow((payload, seq) => channel.send({ event: "events", payload, seq }), now);
+  const states = new StateFlow((payload, seq) => channel.send({ event: "state", payload, seq }));
   const unsubscribe = [
-    lab.on("events", (batch) => flow.push(batch)),
-    lab.on("state", (payload) => channel.send({ event: "state", payload })),
+    lab.on("events", (batch) => events.push(batch)),
+    lab.on("state", (state) => states.push(state)),
     lab.on("notice", (payload) => channel.send({ event: "notice", payload })),
   ];
   channel.onClose(() => {
@@ -44,7 +45,8 @@ export function serveConnection(lab: LabService, channel: ServerChannel, now: ()
   });
   channel.onFrame((frame) => {
     const fields = typeof frame === "object" && frame !== null ? (frame as Record<string, unknown>) : {};
-    if (typeof fields["processed"] === "number") flow.acknowledge(fields["processed"]);
+    const { event, processed } = fields;
+    if (typeof processed === "number") (event === "state" ? states : events).acknowledge(processed);
     else void answer(lab, fields).then((reply) => channel.send(reply));
   });
 }

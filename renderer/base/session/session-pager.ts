@@ -160,11 +160,11 @@ export class SessionPager {
   }
 
   /** The earliest moment that must stay in view. */
-  #lookedAt({ cursor, following, stoppedAt, eventLog, selection, anchor }: LabStore): TimeMs {
-    if (following) return Number.POSITIVE_INFINITY;
-    const chosen = eventLog.withIds([selectedId({ selection }) ?? 0, anchor ?? 0]).map(({ at }) => at);
-    const viewed = this.#viewed === null ? [] : [middleOf(this.#viewed)];
-    return Math.min(cursor ?? stoppedAt, ...chosen, ...viewed);
+  #lookedAt(state: LabStore): TimeMs {
+    const { cursor, following, stoppedAt, eventLog, anchor, marked } = state;
+    const [chosen] = eventLog.withIds([selectedId(state) ?? 0, anchor ?? 0, ...marked]);
+    const viewed = following ? [] : [cursor ?? stoppedAt, ...(this.#viewed ? [middleOf(this.#viewed)] : [])];
+    return Math.min(chosen?.at ?? Number.POSITIVE_INFINITY, ...viewed);
   }
 
   /** Must be called when the cursor was removed: shows the present, or the end of a recording. */

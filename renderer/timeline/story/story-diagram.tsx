@@ -21,6 +21,7 @@ import { useStepDecisions } from "../../base/step-decisions.ts";
 import { isGoingOn, labStore, useLab } from "../../base/store.ts";
 import { useSubject } from "../../base/subject.ts";
 import { useSize } from "../../base/ui/use-size.ts";
+import { cursorMovedTo } from "../navigation/cursor.ts";
 import type { LevelProps } from "../event-diagram.tsx";
 import { useTokens } from "../paint/use-tokens.ts";
 import { importTypeSizeOf, sceneOf, typeSizeOf } from "./scene.ts";
@@ -68,11 +69,12 @@ function useView(): readonly [View, (view: View) => void] {
       labStore.subscribe((now, before) => {
         const isFree = now.following && now.selection?.kind !== "event" && now.marked.size === 0;
         const wasFree = before.following && before.selection?.kind !== "event" && before.marked.size === 0;
+        const cursor = cursorMovedTo(now, before);
         if (now.session !== before.session) setMoved(null);
         else if ((isFree && !wasFree && !isImported(now)) || (now.following && !before.following))
           setView(latest);
-        else if (now.cursor !== before.cursor && now.cursor !== null && now.marked.size === 0)
-          setView({ kind: "span", from: now.cursor, to: now.cursor });
+        else if (cursor !== null && now.marked.size === 0)
+          setView({ kind: "span", from: cursor, to: cursor });
       }),
     [setView],
   );

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
-import { EventFlow } from "../../../shared/contract/flow.ts";
+import type { LabState } from "../../../shared/contract/contract.ts";
+import { EventFlow, StateFlow } from "../../../shared/contract/flow.ts";
 
 /** `sent` has the session and the last id of each batch. */
 function setUp({ isWindow = true } = {}) {
@@ -70,4 +71,19 @@ it("drops nothing for a window that pauses under a light load", () => {
   const { run, sent, acknowledge } = setUp();
   run(60_000, 10);
   expect(sent.length + acknowledge().length).toBe(600);
+});
+
+it("sends a script every state, and a slow window only the newest", () => {
+  const sent: string[] = [];
+  const flow = new StateFlow(({ version }) => sent.push(version));
+  const push = (versions: string) => {
+    for (const version of versions.split("")) flow.push({ version } as LabState);
+  };
+  push("abcd");
+  flow.acknowledge(0);
+  push("efghij");
+  expect(sent.join("")).toBe("abcdefg");
+  flow.acknowledge(5);
+  flow.acknowledge(8);
+  expect(sent.join("")).toBe("abcdefgj");
 });

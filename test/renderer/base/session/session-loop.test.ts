@@ -257,7 +257,7 @@ describe("the window's tie to the lab", () => {
 
     it.each([
       ["moment", () => labStore.getState().setCursor(1_010), 1_010],
-      ["selected event", () => labStore.getState().follow(false), 1_030],
+      ["selected event", () => undefined, 1_030],
     ])("keeps the %s, until the user follows the present again", async (_, choose, cursor) => {
       const { fake, skip } = await startShort();
       const selection = { kind: "event", id: 7 } as const;
