@@ -4,7 +4,7 @@ import { isRecord } from "../../events/detail.ts";
 import { isOrdered, ownDrafts } from "./events.ts";
 import { type Execution, executionOf } from "./execution.ts";
 import { onlyMetricsOrLogs, unknownJson } from "./foreign.ts";
-import { behindSpace, scan } from "./json.ts";
+import { behindSpace, depthMax, scan } from "./json.ts";
 import { valuesIn } from "./json-values.ts";
 import { compiled, groupsOf, type LogOptions } from "./pattern.ts";
 import { roleOf, rolesIn } from "./plain/fields.ts";
@@ -40,12 +40,18 @@ const formatNames: Readonly<Record<Format, string>> = {
 };
 
 const hasContent = ({ text, bytes }: InputFile) => bytes !== undefined || /\S/.test(text);
+/** Of a file that was cut, nobody knows that. */
+const isEmpty = (file: InputFile): boolean => !hasContent(file) && file.isCut !== true;
 
 /** Throws LabError when the files hold no event. */
 export function readExecutions(given: readonly InputFile[], options: ReadOptions): Execution[] {
   const files = given.filter(hasContent);
   const [first] = files;
-  if (first === undefined) throw badInput(`${given[0]!.name} is empty.`);
+  if (first === undefined) {
+    const cut = given.find((file) => !isEmpty(file));
+    if (cut === undefined) throw badInput(`${given[0]!.name} is empty.`);
+    throw refusal({ file: cut, offset: cut.text.length }, tooLarge);
+  }
   const { pattern, room = new MemoryBudget() } = options;
   const binary = files.find(({ bytes }) => bytes !== undefined);
   if (pattern !== undefined && binary !== undefined)
@@ -65,7 +71,7 @@ export function readExecutions(given: readonly InputFile[], options: ReadOptions
   };
   const all = format === "log" ? fromLogs(files, options, room) : [executionOf("", drafts)];
   const found = all.filter(({ events }) => events.length > 0);
-  const empty = given.filter((file) => !hasContent(file));
+  const empty = given.filter(isEmpty);
   const unused = [
     ...(empty.length === 0 ? [] : [`${namesOf(empty)} ${empty.length === 1 ? "is" : "are"} empty.`]),
     ...(options.delimiter !== undefined && format !== "log"
@@ -145,7 +151,9 @@ function refuseJson(file: InputFile): void {
       `${file.name} ${is}. Lightcone reads traces of OpenTelemetry, Jaeger and Zipkin, and events with "node" and "name". ${advice.log}`,
     );
   const start = behindSpace(file.text, 0);
-  const { isWhole, end } = scan(file.text, start);
+  const { isWhole, end, depth } = scan(file.text, start);
+  if (depth === depthMax)
+    throw refusal({ file, offset: end }, `the JSON is nested too deeply, more than ${depthMax} levels`);
   if (isWhole || !/^(\[\s*)*\{\s*["']/.test(file.text.slice(start, start + 200))) return;
   const isCut = behindSpace(file.text, end) === file.text.length;
   throw refusal(

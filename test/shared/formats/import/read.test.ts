@@ -6,7 +6,7 @@ import { descends, merge, tick, type VectorClock } from "../../../../shared/cloc
 import type { LogSyntax } from "../../../../shared/contract/transfer.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import type { Execution } from "../../../../shared/formats/import/execution.ts";
-import { readExecutions } from "../../../../shared/formats/import/read.ts";
+import { readExecutions, type ReadOptions } from "../../../../shared/formats/import/read.ts";
 import { bands } from "../../../../shared/trace/faults/bands.ts";
 import { carriesDataIn } from "../../../../shared/trace/order/data-messages.ts";
 import { recorded } from "../../trace/events.ts";
@@ -149,6 +149,17 @@ describe("OpenTelemetry", () => {
 
 describe("bad input", () => {
   const first = 'a {"a":1}\nOne\n';
+  it("does not call a file empty of which only a blank beginning was read", () => {
+    const options: ReadOptions = { inTime: (work) => work() };
+    const blank = { name: "blank", text: "  ", isCut: true } as const;
+    expect(() => readExecutions([blank], options)).toThrow(
+      /^blank, line 1, column 3: the input is too large[^.]*\.$/,
+    );
+    expect(readExecutions([blank, { name: "log", text: first }], options)[0]!.notes.join()).not.toContain(
+      "empty",
+    );
+  });
+
   it.each([
     [`${first}a {"a":x}\nTwo\n`, 1, "line 3, column 8: the clock is not valid JSON"],
     [
@@ -198,6 +209,7 @@ describe("bad input", () => {
 
   it.each([
     [" \n", {}, "in is empty."],
+    ["[".repeat(5_000) + "]".repeat(5_000), {}, "in, line 1, column 1001: the JSON is nested too deeply"],
     ["Dear diary\n", {}, "No event was found in in. For a log with vector clocks, give a pattern"],
     ['{\n "resourceSpans": [\n  oops', {}, "in, line 3, column 3: the file is not valid JSON"],
     [
