@@ -53,7 +53,9 @@ interface Start
   readonly names?: string[];
 }
 
-export interface ClusterMakerOptions extends Pick<ClusterOptions, "opsPerSecond" | "onChange" | "onNotice"> {
+export interface ClusterMakerOptions extends Required<
+  Pick<ClusterOptions, "opsPerSecond" | "onChange" | "onNotice" | "diskShortage">
+> {
   /** Pace of a cluster that starts now. */
   readonly pace: () => Pace;
   readonly dataDir: DataDir;
@@ -192,12 +194,13 @@ export class ClusterMaker {
         "These nodes are the lab's own, and joining would end them: give the address of another cluster.",
       );
     const finder = new JoinedNodes(meeting);
-    const { dataDir, sessions, onChange, onNotice, onRecorded } = this.#options;
+    const { dataDir, sessions, onChange, onNotice, onRecorded, diskShortage } = this.#options;
     const cluster: Cluster = new Cluster({
       dataDir,
       sessions,
       onChange,
       onNotice,
+      diskShortage,
       opsPerSecond: 0,
       settings: { name, clockStore, storage },
       backend: backendFor(settings, finder),

@@ -4,6 +4,7 @@
  * It is replaced as a whole whenever a node is added, removed or started with other settings, before that takes effect.
  * So it is right even after the lab was killed.
  */
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
 import { clockStoreSchema } from "../../shared/contract/state.ts";
@@ -83,5 +84,6 @@ export function readRecord(folder: string): ClusterRecord | string | null {
   }
 }
 
-/** Whether a name in a cluster's folder is that of the record. */
-export const isOfRecord = (name: string) => name === recordName || name === `${recordName}.tmp`;
+export function deleteRecord(folder: string): void {
+  for (const name of [recordName, `${recordName}.tmp`]) rmSync(join(folder, name), { force: true });
+}

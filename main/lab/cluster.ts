@@ -3,7 +3,8 @@
  * begin another. The data of its nodes stays when it ends.
  *
  * This class connects the parts of a cluster. Once a second it polls for processes that were paused from outside,
- * records the effect of faults, and refreshes the counts. It also records when the lab itself has stood still.
+ * records the effect of faults, refreshes the counts, and checks the free disk space. It also records when the lab itself
+ * has stood still.
  */
 import { setTimeout as wait } from "node:timers/promises";
 import type { LabState, NodeState } from "../../shared/contract/contract.ts";
@@ -29,6 +30,7 @@ import type { RecordedEvent } from "../../shared/events/event.ts";
 import { afterAwake, onStandstill } from "../standstill.ts";
 import { now } from "../time.ts";
 import type { DataDir } from "./data-dir.ts";
+import type { DiskShortage } from "./disk-shortage.ts";
 import { DiskFaults } from "./disks/faults.ts";
 import { StorageReaders } from "./disks/storage-readers.ts";
 import { NodeFaults } from "./faults.ts";
@@ -63,6 +65,8 @@ export interface ClusterOptions {
   /** These two are what its kind adds in a live lab. The watch is made when the nodes are known. */
   readonly workloadOf?: (cluster: HostedCluster) => HostedWorkload | undefined;
   readonly watchOf?: (cluster: HostedCluster) => LiveWatch | undefined;
+  /** Absent for a run, whose load and recording must be whole. */
+  readonly diskShortage?: () => DiskShortage | null;
   /** How long `start` waits for the cluster to be ready. */
   readonly readyMs?: number;
   readonly onChange: () => void;
@@ -104,6 +108,7 @@ export class Cluster implements LabCluster {
   #ignoreStandstills: (() => void) | undefined;
   #watch: LiveWatch | undefined;
   #isClosed = false;
+  #isDiskShort = false;
 
   constructor(options: ClusterOptions) {
     const { settings, backend, dataDir, sessions } = options;
@@ -186,6 +191,7 @@ export class Cluster implements LabCluster {
       pace: options.pace ?? "real",
       opsPerSecond: options.opsPerSecond,
       loadTo: options.loadTo,
+      loadObstacle: () => options.diskShortage?.()?.text,
       pacer: this.#pacer,
       limit: (capacity) => this.supervisor.setCapacity(capacity),
       hand: this.hand,
@@ -407,7 +413,21 @@ export class Cluster implements LabCluster {
     this.backend.clientTimes?.recordIn(this.recorder);
     this.supervisor.lookForHangs();
     for (const node of this.supervisor.all()) void this.#pollPauseState(node);
+    this.#spareDisk(this.#options.diskShortage?.() ?? null);
     this.#options.onChange();
+  }
+
+  #spareDisk(shortage: DiskShortage | null): void {
+    const wasShort = this.#isDiskShort;
+    this.#isDiskShort = shortage !== null;
+    if (shortage === null) return this.recorder.release();
+    const { load } = this.tempo;
+    if (load.running) {
+      this.tempo.setLoad({ ...load, running: false }, { diskFree: shortage.freeBytes });
+      this.notify("warning", `The lab has stopped the load. ${shortage.text}`);
+    } else if (!wasShort)
+      this.notify("warning", `The lab runs no load until there is room. ${shortage.text}`);
+    if (shortage.isSevere) this.recorder.hold(shortage.text);
   }
 
   /**

@@ -22,11 +22,12 @@ import { kindOfFolder, markFolder, markName } from "../files/mark.ts";
 import { bytesAt } from "../files/size.ts";
 import { deleteIfEmpty, deleteNodeFiles, isDirectory } from "../storage/directory-contents.ts";
 import { isDirectoryInUse } from "../storage/directory-lock.ts";
+import { isCausedByFullDisk } from "../storage/refused-access.ts";
 import { isSealed, sealed, unsealedFiles } from "./cluster-code.ts";
 import {
   type ClusterRecord,
   codeFilesOfRecord,
-  isOfRecord,
+  deleteRecord,
   readRecord,
   writeRecord,
 } from "./cluster-record.ts";
@@ -168,6 +169,16 @@ export class Clusters {
     }
   }
 
+  /** A cluster that is half deleted must not be resumed. Where no note fits on the disk, it loses its record instead. */
+  #noteDeleted(record: ClusterRecord): void {
+    try {
+      this.note({ ...record, isDeleted: true });
+    } catch (error) {
+      if (!isCausedByFullDisk(error)) throw error;
+      deleteRecord(this.pathOf(record.name));
+    }
+  }
+
   /** Deletes everything that the lab and its nodes have written there. Throws LabError. */
   delete(name: string): void {
     this.#mustExist(name);
@@ -179,12 +190,12 @@ export class Clusters {
     if (locked !== undefined) throw inUse(join(folder, locked));
     try {
       const record = this.#recordOf(name);
-      if (typeof record !== "string") this.note({ ...record, isDeleted: true });
+      if (typeof record !== "string") this.#noteDeleted(record);
       for (const node of nodes) deleteOuterLog(join(folder, node));
       for (const node of nodes) deleteNodeFiles(join(folder, node));
       deleteCopies(join(folder, copiesFolder), nodes);
       if (typeof record !== "string") hostOf(record.settings).deleteCopy?.(folder, record.settings);
-      for (const file of readdirSync(folder).filter(isOfRecord)) rmSync(join(folder, file));
+      deleteRecord(folder);
       // The mark is removed last: until then it shows that the rest belongs to the lab. Files that remain without it
       // belong to somebody else.
       rmSync(join(folder, markName), { force: true });

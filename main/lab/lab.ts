@@ -34,6 +34,7 @@ import { ClusterMaker, type Prepared } from "./cluster-maker.ts";
 import { createHandlers } from "./commands.ts";
 import { continuingLab } from "./continuing.ts";
 import { DataDir } from "./data-dir.ts";
+import { diskShortage } from "./disk-shortage.ts";
 import { Sessions } from "../sessions/sessions.ts";
 import { noStudio, type Studio, type StudioMaker } from "./studio.ts";
 import { SqlQueries } from "../sessions/sql/queries.ts";
@@ -83,7 +84,10 @@ export interface LabOptions extends Pick<
 }
 
 export interface Lab {
-  /** Starts the first cluster. Resolves when every node serves or has reported why it does not. Rejects with LabError. */
+  /**
+   * Starts the first cluster. Resolves when every node serves or has reported why it does not. On a full disk it starts
+   * none, and says so in a notice, so that recordings can be deleted. Rejects with LabError.
+   */
   begin(): Promise<void>;
   /** Validates and carries out one command. Rejects with LabError. */
   dispatch(name: string, rawParams: unknown): Promise<unknown>;
@@ -181,6 +185,7 @@ class RunningLab implements Lab {
       storage: options.storage ?? {},
       merges: options.merges ?? {},
       modules: options.modules ?? [],
+      diskShortage: () => diskShortage(options.dataDir),
       onChange: () => this.#stateChanged(),
       onRecorded,
       onNotice: (level, text) => this.#emit("notice", { level, text }),
@@ -221,7 +226,12 @@ class RunningLab implements Lab {
   }
 
   begin(): Promise<void> {
-    const { resume, join: joined } = this.#options;
+    const { resume, join: joined, dataDir } = this.#options;
+    const shortage = diskShortage(dataDir);
+    if (shortage?.isSevere === true) {
+      this.#emit("notice", { level: "error", text: `No cluster was started. ${shortage.text}` });
+      return Promise.resolve();
+    }
     const begun = this.#replaceCluster(async () => {
       const { kind: path, studio } = this.#options;
       if (isAlgorithmFile(path) && studio !== undefined) await this.dispatch("algorithm.watch", { path });

@@ -20,6 +20,8 @@ export function takeLock(file: string, inUse: string): Lock {
   try {
     lock = new Database(file, { timeout: 200 });
     lock.pragma("locking_mode = EXCLUSIVE");
+    // Without a journal file, the lock needs no free space.
+    lock.pragma("journal_mode = MEMORY");
     lock.exec("BEGIN EXCLUSIVE");
     return { close: holdLock(lock) };
   } catch (error) {

@@ -5,7 +5,7 @@
  * missing. Missing events are read from the node's own trace. So a SIGKILL, a full pipe or a connection that broke in
  * the middle of a frame loses nothing that the node had written.
  *
- * When the file cannot be written, because the disk is full, events wait here until there is room. When too many wait,
+ * When the file cannot be written, or the disk is nearly full, events wait here until there is room. When too many wait,
  * later ones are left to the nodes' traces and read from there afterwards. When the file has vanished, everything
  * recorded so far is copied into a new one. If some of that is not possible, events are lost: then a new session
  * begins, and both sessions say so.
@@ -73,6 +73,8 @@ export class Recorder {
   #flushedAt = Number.NEGATIVE_INFINITY;
   /** While this is set, nothing is written. */
   #isSuspended = false;
+  /** While this is set, a suspension does not end. */
+  #isHeld = false;
   /** Why the session has ended for good, until there is a new one. */
   #ending: Ending | null = null;
   #renewal: Promise<void> | null = null;
@@ -162,12 +164,26 @@ export class Recorder {
     if (this.#renewal !== null || this.#hasStopped) return;
     const ending = this.#ending ?? this.#file.poll();
     if (ending !== null) this.#renew(ending);
-    else if (this.#isSuspended) this.#tryAgain();
+    else if (this.#isSuspended && !this.#isHeld) this.#tryAgain();
+  }
+
+  /** Writes nothing until `release`, to leave the rest of the disk to the nodes. `why` is told to the user. */
+  hold(why: string): void {
+    if (this.#isSuspended) return;
+    this.flush();
+    this.#isSuspended = this.#isHeld = true;
+    this.#file.trouble = "Nothing is being recorded, because the disk is nearly full.";
+    this.#options.onNotice("error", `Nothing is being recorded until there is room. ${why}`);
+  }
+
+  release(): void {
+    this.#isHeld = false;
   }
 
   /** Writes the remaining events. After that nothing is recorded any more. The owner closes the file. */
   async close(): Promise<void> {
     clearInterval(this.#polling);
+    this.release();
     if (this.#isSuspended) this.poll();
     if (this.#renewal !== null) await this.#renewal;
     this.flush();
@@ -267,7 +283,7 @@ export class Recorder {
       const { file, isWhole } = await this.#options.renew(this.#file, ending);
       this.#file = file;
       this.#ending = null;
-      this.#isSuspended = false;
+      this.#isSuspended = this.#isHeld = false;
       if (!isWhole) this.#introduce();
       this.flush();
       const kept = isWhole ? "Everything recorded so far was kept, and recording" : "Recording";

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import { LabError } from "../../shared/contract/errors.ts";
 import { readJsonFile } from "../files/json.ts";
+import { isFull } from "../storage/refused-access.ts";
 
 const runningSchema = z.object({
   url: z.string(),
@@ -11,6 +12,8 @@ const runningSchema = z.object({
   host: z.enum(["browser", "desktop"]).catch("browser"),
 });
 export type HostKind = z.infer<typeof runningSchema>["host"];
+
+const retryMs = 1_000;
 
 const runningFile = (dataDir: string) => join(dataDir, "running.json");
 
@@ -26,21 +29,41 @@ export function assertCanAnnounce(dataDir: string): void {
 
 /**
  * Writes the lab's address for `lightcone call`. Returns a function that removes it. The token in the address is a
- * secret, so only the owner may read the file.
+ * secret, so only the owner may read the file. On a full disk, it is written as soon as there is room.
  */
 export function announce(dataDir: string, url: string, host: HostKind = "browser"): () => void {
   const file = runningFile(dataDir);
   assertCanAnnounce(dataDir);
-  try {
+  const write = (): void => {
     rmSync(file, { force: true });
-    writeFileSync(file, JSON.stringify({ url, pid: process.pid, host }), { mode: 0o600 });
+    try {
+      writeFileSync(file, JSON.stringify({ url, pid: process.pid, host }), { mode: 0o600 });
+    } catch (error) {
+      // An empty file would count as a foreign one.
+      rmSync(file, { force: true });
+      throw error;
+    }
+  };
+  let retrying: NodeJS.Timeout | undefined;
+  try {
+    write();
   } catch (cause) {
-    throw new LabError(
-      "refused",
-      `The lab cannot write ${file} (${(cause as Error).message}): check its permissions, or choose another --data-dir.`,
-    );
+    if (!isFull(cause))
+      throw new LabError(
+        "refused",
+        `The lab cannot write ${file} (${(cause as Error).message}): check its permissions, or choose another --data-dir.`,
+      );
+    retrying = setInterval(() => {
+      try {
+        write();
+        clearInterval(retrying);
+      } catch {
+        // There is still no room.
+      }
+    }, retryMs).unref();
   }
   return () => {
+    clearInterval(retrying);
     if (addressIn(file)?.pid === process.pid) rmSync(file, { force: true });
   };
 }

@@ -2,7 +2,7 @@
  * Decides what tidying up deletes: the data of earlier clusters, and recordings if requested, the oldest first. The
  * window and `lightcone tidy` show the same list before anything is deleted.
  *
- * The newest cluster and its recordings stay, because it is the one that runs, or the one that `--resume` starts again.
+ * The newest cluster and its recordings stay unless the rule says otherwise, because `--resume` starts that one again.
  * Files that cannot be opened as a session stay too, because they may be something else.
  */
 import type { ClusterInfo, SessionInfo } from "./state.ts";
@@ -17,6 +17,8 @@ export interface TidyRule {
   readonly bytesMax: number | null;
   /** True to delete recordings too. */
   readonly recordings: boolean;
+  /** True to treat the newest cluster like the others, unless it runs. */
+  readonly newest?: boolean;
 }
 
 type Thing = ClusterInfo | SessionInfo;
@@ -37,10 +39,12 @@ export const bytesOf = (things: readonly { readonly bytes: number }[]): number =
 export function planTidying(
   clusters: readonly ClusterInfo[],
   sessions: readonly SessionInfo[],
-  { olderThanMs, bytesMax, recordings }: TidyRule,
+  { olderThanMs, bytesMax, recordings, newest: takesNewest = false }: TidyRule,
   now: number,
 ): TidyPlan {
-  const newest = clusters.toSorted((a, b) => b.startedAt - a.startedAt)[0];
+  const [newest] = clusters
+    .toSorted((a, b) => b.startedAt - a.startedAt)
+    .filter(({ isRunning }) => isRunning || !takesNewest);
   const isFree = ({ id, recording, isUnreadable }: SessionInfo) =>
     recordings && !recording && isUnreadable !== true && newest?.sessions.includes(id) !== true;
   const earlier = clusters.filter((cluster) => cluster !== newest && !cluster.isRunning);

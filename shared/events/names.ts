@@ -525,13 +525,14 @@ export const labEvents = {
   "end-rule": { name: text },
   /** The node's wall clock is wrong by `offset` ms from now on, and by `drift` millionths more. */
   clock: { node: text, offset: number, drift: number },
-  /** The background load was started, stopped or changed. With `to`, paused and dead nodes get requests too. `clientSettings` are those of a configured client. `planned`: a scenario repeats it, and its requests may lack the mark `load`. */
+  /** The background load was started, stopped or changed. With `to`, paused and dead nodes get requests too. `clientSettings` are those of a configured client. `planned`: a scenario repeats it, and its requests may lack the mark `load`. `diskFree`: the lab stopped it, because only so many bytes were free on its disk. */
   load: {
     running: boolean,
     opsPerSecond: number,
     to: optional(oneOf("all")),
     clientSettings: optional(jsonObject),
     planned: mark,
+    diskFree: optional(number),
   },
   /** From now on each node admits `rate` client requests a second, and at most `queue` wait. Without them, there is no limit. */
   capacity: { rate: optional(number), queue: optional(number) },

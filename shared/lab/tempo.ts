@@ -1,4 +1,5 @@
 /** The conditions of a running cluster: its pace, its load and its capacity. The usual load depends on the pace. */
+import { LabError } from "../contract/errors.ts";
 import type { LoadTargets, Pace } from "../contract/state.ts";
 import { isAble } from "../node/features.ts";
 import type { Capacity } from "../node/request-queue.ts";
@@ -16,6 +17,8 @@ export interface TempoOptions extends Omit<LoadOptions, "isSlow"> {
   /** Gives it to the nodes, also to those that start later. Resolves when the running ones have it. */
   readonly limit: (capacity: Capacity | null) => Promise<void>;
   readonly recorder: LabRecorder;
+  /** Why no load may start now, and what to do; undefined when it may. */
+  readonly loadObstacle?: () => string | undefined;
   readonly onChange: () => void;
 }
 
@@ -64,11 +67,15 @@ export class Tempo {
     if (this.#pace === "slow") await this.#keepPace();
     const { opsPerSecond, loadTo: to = "running" } = this.#options;
     const hasLoad = isAble(this.#options.backend.kind.state.features, "load");
-    if (hasLoad && opsPerSecond > 0 && !this.#isClosed) this.setLoad({ running: true, opsPerSecond, to });
+    const mayStart = !this.#isClosed && this.#options.loadObstacle?.() === undefined;
+    if (hasLoad && opsPerSecond > 0 && mayStart) this.setLoad({ running: true, opsPerSecond, to });
   }
 
-  setLoad(settings: LoadSettings): void {
-    this.#options.recorder.lab("load", loadEvent(settings));
+  /** `cause` is recorded with the change. Throws LabError when no load may start. */
+  setLoad(settings: LoadSettings, cause: { readonly diskFree?: number } = {}): void {
+    const obstacle = settings.running && !this.load.running ? this.#options.loadObstacle?.() : undefined;
+    if (obstacle !== undefined) throw new LabError("refused", `The load cannot start. ${obstacle}`);
+    this.#options.recorder.lab("load", { ...loadEvent(settings), ...cause });
     this.#load.set(settings);
     this.#options.onChange();
   }

@@ -26,6 +26,7 @@ interface TidyFlags {
   olderThan: number;
   downTo?: number;
   recordings?: boolean;
+  newest?: boolean;
   dryRun?: boolean;
   force?: boolean;
   json?: boolean;
@@ -49,13 +50,14 @@ export function tidyCommand(): Command {
       size,
     )
     .option("--recordings", "delete recordings too")
+    .option("--newest", "delete the newest cluster too, unless it runs")
     .option("--dry-run", "only show what would be deleted")
     .option("--force", "do not ask for confirmation")
     .option("--json", "print one JSON object; nothing is asked, and nothing deleted without --force")
     .addHelpText(
       "after",
       `
-The newest cluster is kept, so that "lightcone lab --resume" can resume it.`,
+By default the newest cluster is kept, so that "lightcone lab --resume" can resume it.`,
     )
     .action(tidy);
 }
@@ -70,7 +72,13 @@ interface Inventory {
 }
 
 async function tidy(flags: TidyFlags): Promise<void> {
-  const { dataDir, olderThan: olderThanMs, downTo: bytesMax = null, recordings = false } = flags;
+  const {
+    dataDir,
+    olderThan: olderThanMs,
+    downTo: bytesMax = null,
+    recordings = false,
+    newest = false,
+  } = flags;
   if (!existsSync(join(dataDir, "nodes")))
     throw badInput(`There is nothing to tidy up in ${dataDir}: no lab has run there yet.`);
   const inventory = await openInventory(dataDir);
@@ -78,11 +86,13 @@ async function tidy(flags: TidyFlags): Promise<void> {
     const plan = planTidying(
       inventory.clusters,
       inventory.sessions,
-      { olderThanMs, bytesMax, recordings },
+      { olderThanMs, bytesMax, recordings, newest },
       Date.now(),
     );
     const isEmpty = plan.clusters.length + plan.sessions.length === 0;
     if (flags.json !== true) show(dataDir, inventory, plan);
+    if (flags.json !== true && isEmpty && !newest && inventory.clusters[0]?.isRunning === false)
+      print("The newest cluster and its recordings are kept, unless you add --newest.");
     const isWanted = !isEmpty && flags.dryRun !== true && (flags.force === true || (await isAgreed(flags)));
     if (isWanted) {
       for (const { name } of plan.clusters) await inventory.deleteCluster(name);

@@ -187,6 +187,8 @@ function otherAct(event: RecordedEvent, node: string): Act | null {
       return { kind: "note", title: `The lab lost its connection to ${node}` };
     case "zone-latency":
       return { kind: "note", title: `Latency between zones: ${duration(detail.ms ?? 0)}` };
+    case "load":
+      return detail.diskFree === undefined ? null : noteAct(event);
     case "end-faults":
       return fault("All faults ended", { ends: [] });
     case "gap":

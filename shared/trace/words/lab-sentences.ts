@@ -7,6 +7,7 @@ import { plural } from "../../text/phrases.ts";
 import { number, text } from "../../events/detail.ts";
 import type { Detail, RecordedEvent } from "../../events/event.ts";
 import { type DetailOf, fieldOf, typed } from "../../events/typed.ts";
+import { bytesText } from "../../text/size.ts";
 import { duration } from "../../text/time.ts";
 import { keyOutcome, sentTitle } from "../keys/requests.ts";
 import { describeStandstills } from "../standstills.ts";
@@ -45,6 +46,8 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
     case "effect":
       return effectSentence(detail);
     case "load":
+      if (detail.diskFree !== undefined)
+        return `The lab stopped the load, because its disk had only ${bytesText(detail.diskFree)} free.`;
       return detail.running === true
         ? `The lab started a load of ${plural(detail.opsPerSecond ?? 0, "request")} a second${detail.to === "all" ? ", also to paused and dead nodes" : ""}.`
         : "The lab stopped the load.";

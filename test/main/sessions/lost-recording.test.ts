@@ -1,7 +1,5 @@
 /** What becomes of a recording whose file vanishes or cannot be written: nothing is lost that can be kept, and all is said. */
-import { spawnSync } from "node:child_process";
 import {
-  appendFileSync,
   copyFileSync,
   existsSync,
   mkdirSync,
@@ -14,7 +12,6 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { takeLock } from "../../../main/lab/lock.ts";
 import { Recorder } from "../../../main/sessions/recorder.ts";
 import { SessionFile } from "../../../main/sessions/file.ts";
 import { Sessions } from "../../../main/sessions/sessions.ts";
@@ -22,6 +19,7 @@ import type { RecordedEvent, TraceEvent } from "../../../shared/events/event.ts"
 import { skipped } from "../../skipped.ts";
 import { eventsOf } from "../lab/events.ts";
 import { eventually } from "../lab/running-lab.ts";
+import { fill, smallDisk } from "../lab/small-disk.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 
 const upTo = (last: number) => Array.from({ length: last }, (_, index) => index + 1);
@@ -166,27 +164,6 @@ describe.skipIf(skipped(process.platform === "win32", "Windows keeps the names o
   },
 );
 
-const isDone = ([program = "", ...words]: readonly string[]) => spawnSync(program, words).status === 0;
-
-/** A disk of its own of this size, or null where this user may make none. */
-function smallDisk(megabytes: number): string | null {
-  const dir = temporaryDir();
-  const isMounted = isDone(["mount", "-t", "tmpfs", "-o", `size=${megabytes}m`, "tmpfs", dir]);
-  if (!isMounted) return null;
-  onTestFinished(() => void isDone(["umount", "-l", dir]));
-  return dir;
-}
-
-/** Takes all the room there is; returns the function that gives it back. */
-function fill(disk: string): () => void {
-  const ballast = join(disk, "ballast");
-  const page = Buffer.alloc(4096);
-  expect(() => {
-    for (;;) appendFileSync(ballast, page);
-  }).toThrow(/ENOSPC/);
-  return () => rmSync(ballast);
-}
-
 describe("a session file on a full disk", () => {
   it("is said not to be recorded, and has everything once there is room", async ({ skip }) => {
     const disk = smallDisk(8);
@@ -214,9 +191,6 @@ describe("a session file on a full disk", () => {
       /^No session can be recorded in .* full\): make room on its disk, or choose another --data-dir\.$/,
     );
     expect(readdirSync(disk)).toEqual(["ballast"]);
-    expect(() => takeLock(join(disk, "lab.lock"), "in use")).toThrow(
-      /^The disk is full: make room for .*lab\.lock/,
-    );
   });
 
   it("ends where events were lost for good, and both sessions say so", async ({ skip }) => {
