@@ -51,7 +51,7 @@ export const inProcessFiles: readonly string[] = filesIn({
   "main/scenario":
     "cores latest-link locate-code read-scenario relative-paths room run-folder violation-page",
   "main/sessions":
-    "annotations end index-file old-decisions old-outlines old-slides old-views same-words search sessions sql",
+    "annotations end index-file old-decisions old-outlines old-slides old-views same-words search sessions spill-file sql",
   "main/speed": "http-load",
   "main/studio": "library",
   "main/transfer": "files only-chosen page-frame round-trip sketch source texts",

@@ -66,7 +66,7 @@ export function storeIndex(file: SessionFile, index: SessionIndex, version: stri
       } satisfies StoredStart);
     }
     const { keys, holdings } = index.places;
-    for (const [key, ids] of keys) put(`key ${key}`, ids);
+    for (const key of keys.keys()) put(`key ${key}`, keys.of(key));
     put("outline", index.outlineSince(0));
     put("requests", { chart: index.chart() });
     put("head", {

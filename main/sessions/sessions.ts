@@ -15,7 +15,7 @@ import type { Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { RecordedEvent, TraceEvent } from "../../shared/events/event.ts";
 import type { Key, TimeMs } from "../../shared/ids.ts";
-import { pieceAround, pieceBefore } from "../../shared/lab/pieces.ts";
+import { pieceBefore, stepsToPieceAround } from "../../shared/lab/pieces.ts";
 import type { Density } from "../../shared/trace/state/density.ts";
 import type { OutlineUpdate } from "../../shared/trace/outline/revisions.ts";
 import type { SessionChart } from "../../shared/trace/impact/sums.ts";
@@ -30,6 +30,7 @@ import { exportTarget } from "./export.ts";
 import { indexOf } from "./indexing.ts";
 import { findIn, type SessionSearch } from "./search.ts";
 import { SessionFile, type SessionMeta } from "./file.ts";
+import { SpillFile } from "./spill-file.ts";
 import { ListedConditions } from "./conditions.ts";
 
 const sessionExtension = ".lightcone";
@@ -86,7 +87,7 @@ export class Sessions {
     try {
       makeDirectory(this.#dir);
       const file = SessionFile.create(this.#pathOf(meta.id), meta);
-      file.index = new SessionIndex();
+      file.index = new SessionIndex({ spill: new SpillFile() });
       this.#live.push(file);
       return file;
     } catch (error) {
@@ -112,6 +113,7 @@ export class Sessions {
     file.close(note);
     // A session with a note has ended abnormally. Without an index, it is checked when it is opened.
     if (note === undefined) this.#store(file, file.index);
+    file.index?.close();
     this.#live.splice(this.#live.indexOf(file), 1);
   }
 
@@ -127,6 +129,7 @@ export class Sessions {
     const next = copy ?? this.begin(file.meta.name, "What was recorded before it was lost with its file.");
     this.#live.splice(this.#live.indexOf(file), 1);
     file.abandon(ending);
+    if (copy === null) file.index?.close();
     return { file: next, isWhole: copy !== null };
   }
 
@@ -222,7 +225,11 @@ export class Sessions {
     // The beginning of a recorded session can be shown before its index has been made.
     if (first.length === last || (first.at(-1)?.at ?? at) > at) return { events: first, last, start: null };
     const { keyframes } = await this.#indexOf(id);
-    return pieceAround(this.#file(id), keyframes, at);
+    const steps = stepsToPieceAround(this.#file(id), keyframes, at);
+    for (let step = steps.next(); ; step = steps.next()) {
+      if (step.done === true) return step.value;
+      await setImmediate();
+    }
   }
 
   /** The newest events, or those before the event `before`: from one keyframe to the next, if there are keyframes. */
@@ -479,6 +486,7 @@ export class Sessions {
     if (known === undefined) return;
     clearTimeout(known.idle);
     known.file.close();
+    if (known.index instanceof SessionIndex) known.index.close();
     this.#open.delete(id);
   }
 

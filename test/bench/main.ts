@@ -18,6 +18,7 @@ import { huntAlgorithm, huntPublished } from "./hunt.ts";
 import { fourHours, liveMinute, liveTenMinutes } from "./feeding.ts";
 import { importGrowth } from "./import.ts";
 import { joinedLab } from "./joined-lab.ts";
+import { labHeap } from "./lab-heap.ts";
 import { fullFlush, logAppend, logAppendGroup, logAppendSync, logReplay, logValidate } from "./log.ts";
 import { busy, calm, detectKill, formFive } from "./membership.ts";
 import { merkle, merkleUpdate } from "./merkle.ts";
@@ -132,6 +133,7 @@ const longBenches: Record<string, () => Promise<void>> = {
   "open-10-million": tenMillion,
   "live-5000-10min": liveTenMinutes,
   "four-hours": fourHours,
+  "lab-heap": labHeap,
   "joined-lab-hour": joinedLab,
 };
 

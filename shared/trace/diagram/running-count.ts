@@ -36,6 +36,12 @@ export class RunningCount {
     this.#counted = counted;
   }
 
+  /** Makes a new count go on from the packed state of a keyframe. */
+  resume(after: TimeMs, packed: object | null): void {
+    this.#state = packed && copyOfDiagram(packed);
+    if (packed !== null) this.#older = this.#newer = { after, state: copyOfDiagram(packed) };
+  }
+
   /** Null once an event that counts has come too late. Do not change it. */
   get state(): DiagramState | null {
     return this.#state;

@@ -17,6 +17,8 @@ import { detailOf, typed } from "../../events/typed.ts";
 
 /** The period over which "per second" is computed. */
 export const rateWindowMs = 5_000;
+/** Replies are counted in buckets of this duration. */
+const replyBucketMs = 100;
 
 export interface CommonState extends NetworkState {
   cluster: Cluster | null;
@@ -27,8 +29,8 @@ export interface CommonState extends NetworkState {
   keys: Map<Key, ModelKey>;
   served: Map<NodeId, number>;
   counts: Readonly<Record<DataOperation, { readonly ok: number; readonly failed: number }>>;
-  /** Replies of the last {@link rateWindowMs}, oldest first. */
-  replies: { readonly at: TimeMs; readonly op: DataOperation }[];
+  /** The numbers of replies of the last {@link rateWindowMs}, by the start of their bucket. */
+  replies: Map<TimeMs, Readonly<Record<DataOperation, number>>>;
 }
 
 export function emptyCommonState(): CommonState {
@@ -44,7 +46,7 @@ export function emptyCommonState(): CommonState {
     keys: new Map(),
     served: new Map(),
     counts: { put: none, get: none, delete: none },
-    replies: [],
+    replies: new Map(),
   };
 }
 
@@ -160,9 +162,12 @@ function foldReply(state: CommonState, event: RecordedEvent, op: DataOperation, 
   const { ok: succeeded, failed } = state.counts[op];
   const count = ok ? { ok: succeeded + 1, failed } : { ok: succeeded, failed: failed + 1 };
   state.counts = { ...state.counts, [op]: count };
-  state.replies.push({ at: event.at, op });
-  const stale = state.replies.findIndex((reply) => reply.at > event.at - rateWindowMs);
-  if (stale > 64) state.replies.splice(0, stale);
+  const { replies } = state;
+  const bucket = Math.floor(event.at / replyBucketMs) * replyBucketMs;
+  if (!replies.has(bucket))
+    for (const at of replies.keys()) if (at <= bucket - rateWindowMs) replies.delete(at);
+  const before = replies.get(bucket) ?? { put: 0, get: 0, delete: 0 };
+  replies.set(bucket, { ...before, [op]: before[op] + 1 });
 }
 
 function change(state: CommonState, node: NodeId, part: Partial<ModelNode>): void {

@@ -159,7 +159,8 @@ function seal(state: State, at: TimeMs, lanes: readonly NodeId[]): SessionModel 
   }
   const { cluster, beliefs, partition, links, effect, load, keys, served } = state;
   const rate = (op: DataOperation): OperationCounts => {
-    const recent = state.replies.filter((reply) => reply.op === op && reply.at > at - rateWindowMs).length;
+    let recent = 0;
+    for (const [bucket, counts] of state.replies) if (bucket > at - rateWindowMs) recent += counts[op];
     return { ...state.counts[op], perSecond: (recent * 1000) / rateWindowMs };
   };
   const operations = { put: rate("put"), get: rate("get"), delete: rate("delete") };

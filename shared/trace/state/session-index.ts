@@ -1,7 +1,8 @@
 /**
- * What the lab keeps in memory of a session, so that windows can read any part of it at once: states at intervals,
+ * What the lab keeps of a session, so that windows can read any part of it at once: states at intervals,
  * where the events of each key are, the number of events over time, the outline and the chart of requests. For
- * the session that is being recorded it grows with it; for a recorded one it is made when a window needs it.
+ * the session that is being recorded it grows with it; for a recorded one it is made when a window needs it. The states
+ * and the ids go to a spill store, and the rest has a limit.
  */
 import type { Key, MessageId, NodeId } from "../../ids.ts";
 import { type Density, DensityCount } from "./density.ts";
@@ -9,7 +10,9 @@ import { texts } from "../../events/detail.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { changesAllKeys } from "../keys/holdings.ts";
 import type { SessionChart } from "../impact/sums.ts";
-import { Keyframes } from "./keyframes.ts";
+import { KeyEvents } from "./key-events.ts";
+import { type KeyframeOptions, Keyframes } from "./keyframes.ts";
+import { memorySpill, type SpillStore } from "./spill.ts";
 import { OutlineFold } from "../outline/fold.ts";
 import type { OutlineUpdate } from "../outline/revisions.ts";
 import { fieldOf } from "../../events/typed.ts";
@@ -26,15 +29,23 @@ export class SessionIndex {
   readonly keyframes: Keyframes;
   readonly #count = new DensityCount();
   #outline: OutlineFold | undefined;
-  readonly #keys = new Map<string, number[]>();
+  readonly #spill: SpillStore;
+  readonly #keys: KeyEvents;
   /** For messages that hand over keys: the id of the send, and for each node the last one that arrived. */
   readonly #sent = new Map<MessageId, number>();
   readonly #arrived = new Map<NodeId, readonly number[]>();
   /** Ids of the events that change everything a node holds. */
   #holdings: number[] = [];
 
-  constructor(keyframes = new Keyframes()) {
-    this.keyframes = keyframes;
+  constructor({ spill = memorySpill(), ...options }: KeyframeOptions = {}) {
+    this.#spill = spill;
+    this.keyframes = new Keyframes({ ...options, spill });
+    this.#keys = new KeyEvents(spill);
+  }
+
+  /** Frees the spill store. Nothing can be read afterwards. */
+  close(): void {
+    this.#spill.close();
   }
 
   /** Takes events as they were recorded, in the order of ids and without gaps. */
@@ -48,21 +59,20 @@ export class SessionIndex {
       if (event.name === "HANDOVER") this.#carry(event);
       if (event.type !== "local") continue;
       const [{ key }, keys] = [event, fieldOf(event, "keys")];
-      if (key !== undefined) this.#add(key, event.id);
+      if (key !== undefined) this.#keys.add(key, event.id);
       if (keys === undefined) continue;
       // The keys that arrived are those that the sender held when it sent the message.
       const message = event.name === "handover" ? (this.#arrived.get(event.node) ?? []) : [];
       for (const each of new Set(texts(keys)))
-        if (each !== key) for (const id of [...message, event.id]) this.#add(each, id);
+        if (each !== key) for (const id of [...message, event.id]) this.#keys.add(each, id);
     }
   }
 
   /** Forgets the events before the newest keyframe from which `id` can be read. Returns the first id that is left. */
   forgetBefore(id: number): number {
     const first = this.keyframes.forgetBefore(id);
-    const isLeft = (each: number) => each >= first;
-    for (const [key, ids] of this.#keys) this.#keys.set(key, ids.filter(isLeft));
-    this.#holdings = this.#holdings.filter(isLeft);
+    this.#keys.forgetBefore(first);
+    this.#holdings = this.#holdings.filter((each) => each >= first);
     return first;
   }
 
@@ -81,12 +91,12 @@ export class SessionIndex {
 
   /** Ids, in their order, of the newest events before `before` that tell which versions of the key a node holds. */
   ofKey(key: Key, before: number): number[] {
-    return idsOfKey(this.#keys.get(key) ?? [], this.#holdings, before);
+    return idsOfKey(this.#keys.of(key, before, ofKeyMax), this.#holdings, before);
   }
 
   /** The ids from which `ofKey` chooses, so that they can be stored. */
   get places(): {
-    readonly keys: ReadonlyMap<string, readonly number[]>;
+    readonly keys: Pick<KeyEvents, "keys" | "of">;
     readonly holdings: readonly number[];
   } {
     return { keys: this.#keys, holdings: this.#holdings };
@@ -100,12 +110,6 @@ export class SessionIndex {
     if (type !== "receive") return;
     const send = this.#sent.get(message);
     this.#arrived.set(node, send === undefined ? [] : [send, id]);
-  }
-
-  #add(key: string, id: number): void {
-    const ids = this.#keys.get(key);
-    if (ids === undefined) this.#keys.set(key, [id]);
-    else ids.push(id);
   }
 }
 

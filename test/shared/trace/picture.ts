@@ -16,7 +16,6 @@ import { Ring } from "../../../shared/kinds/store/ring/ring.ts";
 import type { Replication } from "../../../shared/kinds/store/trace/owners.ts";
 import { flowOf } from "../../../shared/kinds/store/trace/flow.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
-import { Keyframes } from "../../../shared/trace/state/keyframes.ts";
 import { modelAt, type SessionModel } from "../../../shared/trace/state/model.ts";
 import { SessionIndex } from "../../../shared/trace/state/session-index.ts";
 import { isKeyComplete, addEarlierEvents } from "../../../shared/trace/search/subjects.ts";
@@ -58,7 +57,7 @@ class Picture {
   readonly seen: Record<string, number> = {};
   readonly #lab: SimulatedLab;
   readonly #cuts: Cuts[] = [];
-  readonly #index = new SessionIndex(new Keyframes({ delayMs: 500, interval: 300 }));
+  readonly #index = new SessionIndex({ delayMs: 500, interval: 300 });
   /** What an old disk holds is not known until its node has started on it. */
   readonly #withUnreadDisk = new Set<string>();
   #told = 0;

@@ -1,5 +1,7 @@
 import { expect, it } from "vitest";
 import { Keyframes } from "../../../../shared/trace/state/keyframes.ts";
+import { memorySpill } from "../../../../shared/trace/state/spill.ts";
+import { Traffic } from "../../../bench/long-session.ts";
 import { TraceBuilder } from "../events.ts";
 
 it.each([0, 5_000, 20_000])("keeps recent keyframes while a node's events arrive %i ms late", (lagMs) => {
@@ -14,4 +16,20 @@ it.each([0, 5_000, 20_000])("keeps recent keyframes while a node's events arrive
   // A window can forget its older events only from a keyframe on.
   for (const at of [endMs / 2, endMs - 60_000])
     expect(keyframes.around(at).start?.keyframe.after.at).toBeGreaterThan(at - 120_000);
+});
+
+/** Requests at the highest load. Returns the length of each kept keyframe as a window gets it. */
+function sizesAfter(events: number, keyframes: Keyframes): number[] {
+  const traffic = new Traffic(0, 4_000);
+  for (let id = 0; id < events;) keyframes.take(traffic.next(1_000).map((event) => ({ ...event, id: ++id })));
+  return [...keyframes.all()].map(({ keyframe }) => JSON.stringify(keyframe).length);
+}
+
+it("limits the total size of the keyframes, and their number", () => {
+  const sum = (sizes: number[]) => sizes.reduce((a, b) => a + b);
+  const all = sizesAfter(60_000, new Keyframes());
+  expect(all.length, "one for each 5,000 events, although 8,000 are settled at once").toBeGreaterThan(8);
+  const charsMax = sum(all) / 3;
+  expect(sum(sizesAfter(60_000, new Keyframes({ spill: memorySpill(charsMax) })))).toBeLessThan(charsMax);
+  expect(sizesAfter(60_000, new Keyframes({ keptMax: 4 })).length).toBeOneOf([2, 3, 4]);
 });
