@@ -3804,7 +3804,7 @@ export type LabEventName = keyof LabEvents;
 export interface LabEvents {
   state: LabState;
   /**
-   * New events of the session that is being recorded, in the order of their ids. A window that stays connected gets
+   * New events of the session that is being recorded, in the order of their ids. A script that stays connected gets
    * them without gaps.
    */
   events: { session: string; events: RecordedEvent[] };

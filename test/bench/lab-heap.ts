@@ -16,14 +16,17 @@ import { report } from "./report.ts";
 const counts = [300_000, 1_500_000, 3_000_000];
 const opsPerSecond = 500;
 
+const growth = (heaps: readonly number[]): number => heaps.at(-1)! / heaps[0]!;
+
+const until = (isReached: () => boolean): Promise<void> =>
+  eventually(() => {
+    if (!isReached()) throw new Error("The load has not come to its end.");
+  });
+
 async function recordLoad(dataDir: string, consistency: string): Promise<RecordedEvent[]> {
   const lab = openLab({ dataDir, nodes: 3, consistency, autoCleanup: true, workerEntry, version: "bench" });
   const all: RecordedEvent[] = [];
   lab.on("events", ({ events }) => all.push(...events));
-  const until = (isReached: () => boolean): Promise<void> =>
-    eventually(() => {
-      if (!isReached()) throw new Error("The load has not come to its end.");
-    });
   const countOf = (name: string): number => all.filter((event) => event.name === name).length;
   try {
     await lab.begin();
@@ -55,7 +58,6 @@ export async function labHeap(): Promise<void> {
         heapsOf(join(import.meta.dirname, "..", ".."), events),
         base === undefined ? undefined : heapsOf(base, events),
       ]);
-      const growth = (heaps: readonly number[]): number => heaps.at(-1)! / heaps[0]!;
       report({
         bench: `lab-heap-${consistency}`,
         value: growth(own),

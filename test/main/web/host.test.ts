@@ -276,7 +276,9 @@ describe("the browser host", () => {
       definite: true,
       message: expect.stringContaining("not sent, because it is larger than the limit of 8 MiB"),
     });
-    await expect(connection.call("lab.state")).rejects.toThrow("The test lab has no answer to lab.state.");
+    await expect(connection.call("lab.state", {})).rejects.toThrow(
+      "The test lab has no answer to lab.state.",
+    );
     expect(states).toEqual([]);
   });
 

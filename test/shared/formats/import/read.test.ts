@@ -6,7 +6,7 @@ import { descends, merge, tick, type VectorClock } from "../../../../shared/cloc
 import type { LogSyntax } from "../../../../shared/contract/transfer.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import type { Execution } from "../../../../shared/formats/import/execution.ts";
-import { readExecutions, type ReadOptions } from "../../../../shared/formats/import/read.ts";
+import { readExecutions } from "../../../../shared/formats/import/read.ts";
 import { bands } from "../../../../shared/trace/faults/bands.ts";
 import { carriesDataIn } from "../../../../shared/trace/order/data-messages.ts";
 import { recorded } from "../../trace/events.ts";
@@ -150,12 +150,11 @@ describe("OpenTelemetry", () => {
 describe("bad input", () => {
   const first = 'a {"a":1}\nOne\n';
   it("does not call a file empty of which only a blank beginning was read", () => {
-    const options: ReadOptions = { inTime: (work) => work() };
     const blank = { name: "blank", text: "  ", isCut: true } as const;
-    expect(() => readExecutions([blank], options)).toThrow(
+    expect(() => readExecutions([blank], { inTime })).toThrow(
       /^blank, line 1, column 3: the input is too large[^.]*\.$/,
     );
-    expect(readExecutions([blank, { name: "log", text: first }], options)[0]!.notes.join()).not.toContain(
+    expect(readExecutions([blank, { name: "log", text: first }], { inTime })[0]!.notes.join()).not.toContain(
       "empty",
     );
   });

@@ -18,18 +18,19 @@ it.each([0, 5_000, 20_000])("keeps recent keyframes while a node's events arrive
     expect(keyframes.around(at).start?.keyframe.after.at).toBeGreaterThan(at - 120_000);
 });
 
+const sum = (sizes: number[]): number => sizes.reduce((a, b) => a + b);
+
 /** Requests at the highest load. Returns the length of each kept keyframe as a window gets it. */
-function sizesAfter(events: number, keyframes: Keyframes): number[] {
-  const traffic = new Traffic(0, 4_000);
-  for (let id = 0; id < events;) keyframes.take(traffic.next(1_000).map((event) => ({ ...event, id: ++id })));
+function sizesOf(keyframes: Keyframes): number[] {
+  const all = new Traffic(0, 4_000).next(60_000).map((event, index) => ({ ...event, id: index + 1 }));
+  for (let from = 0; from < all.length; from += 1_000) keyframes.take(all.slice(from, from + 1_000));
   return [...keyframes.all()].map(({ keyframe }) => JSON.stringify(keyframe).length);
 }
 
 it("limits the total size of the keyframes, and their number", () => {
-  const sum = (sizes: number[]) => sizes.reduce((a, b) => a + b);
-  const all = sizesAfter(60_000, new Keyframes());
+  const all = sizesOf(new Keyframes());
   expect(all.length, "one for each 5,000 events, although 8,000 are settled at once").toBeGreaterThan(8);
   const charsMax = sum(all) / 3;
-  expect(sum(sizesAfter(60_000, new Keyframes({ spill: memorySpill(charsMax) })))).toBeLessThan(charsMax);
-  expect(sizesAfter(60_000, new Keyframes({ keptMax: 4 })).length).toBeOneOf([2, 3, 4]);
+  expect(sum(sizesOf(new Keyframes({ spill: memorySpill(charsMax) })))).toBeLessThan(charsMax);
+  expect(sizesOf(new Keyframes({ keptMax: 4 })).length).toBeOneOf([2, 3, 4]);
 });
