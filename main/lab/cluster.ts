@@ -69,7 +69,8 @@ export interface ClusterOptions {
   readonly diskShortage?: () => DiskShortage | null;
   /** How long `start` waits for the cluster to be ready. */
   readonly readyMs?: number;
-  readonly onChange: () => void;
+  /** `isUrgent`: the status of a process has changed. */
+  readonly onChange: (isUrgent?: boolean) => void;
   /** Called with the roster after each change; the cluster can be resumed from it. */
   readonly onRoster?: (roster: Roster) => void;
   /** The session `before` ended early, and the recording continues in `after`. */
@@ -112,9 +113,9 @@ export class Cluster implements LabCluster {
 
   constructor(options: ClusterOptions) {
     const { settings, backend, dataDir, sessions } = options;
-    const onChange = () => {
+    const onChange = (isUrgent?: boolean) => {
       this.#onProgress?.();
-      options.onChange();
+      options.onChange(isUrgent);
     };
     this.#options = options;
     this.notify = options.onNotice;

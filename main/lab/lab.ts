@@ -186,7 +186,7 @@ class RunningLab implements Lab {
       merges: options.merges ?? {},
       modules: options.modules ?? [],
       diskShortage: () => diskShortage(options.dataDir),
-      onChange: () => this.#stateChanged(),
+      onChange: (isUrgent?: boolean) => this.#stateChanged(isUrgent),
       onRecorded,
       onNotice: (level, text) => this.#emit("notice", { level, text }),
     });
@@ -355,10 +355,11 @@ class RunningLab implements Lab {
     return { ...withoutCluster, version, pace, session, ...own };
   }
 
-  /** Pushes the newest state now, or as soon as the last push is long enough ago. */
-  #stateChanged(): void {
-    if (this.#pushTimer !== null || this.#closing !== null) return;
-    const wait = Math.max(0, this.#pushedAt + statePushMs - performance.now());
+  /** Pushes the newest state now, or as soon as the last push is long enough ago. An urgent change does not wait. */
+  #stateChanged(isUrgent = false): void {
+    if ((this.#pushTimer !== null && !isUrgent) || this.#closing !== null) return;
+    clearTimeout(this.#pushTimer ?? undefined);
+    const wait = isUrgent ? 0 : Math.max(0, this.#pushedAt + statePushMs - performance.now());
     this.#pushTimer = setTimeout(() => {
       this.#pushTimer = null;
       this.#pushedAt = performance.now();

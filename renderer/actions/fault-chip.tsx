@@ -1,7 +1,7 @@
 /** A fault in force, with the button that ends it. */
 import { X } from "lucide-react";
-import { standingFaults } from "../../shared/trace/faults/in-force.ts";
 import { choiceMoment, choiceProblem } from "../base/demonstration.ts";
+import { faultsIn } from "../base/present.ts";
 import { type LabStore, labStore, useLab } from "../base/store.ts";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { labOf, perform } from "./act.ts";
@@ -12,9 +12,9 @@ import { chipLabel, type ShownFault, withZoneFaults } from "./zone-faults.ts";
 /** With the cursor in the past, a fault that is shown may be over by now. */
 function endingNow(label: string, state: LabStore): Ending | null {
   if (state.mode.kind !== "live") return null;
-  const [{ eventLog }, at] = [state, choiceMoment(state)];
-  const faults = standingFaults(eventLog, at);
-  const fault = [...faults, ...withZoneFaults(faults, eventLog, at)].find(
+  const at = choiceMoment(state);
+  const faults = faultsIn(state, at);
+  const fault = [...faults, ...withZoneFaults(faults, state, at)].find(
     (each) => chipLabel(each) === label,
   );
   return fault === undefined ? null : endingOf(fault, labOf(state));
@@ -22,7 +22,7 @@ function endingNow(label: string, state: LabStore): Ending | null {
 
 function FaultChip({ label }: { readonly label: string }) {
   // The ending is worked out again only when one of these changes, not for every event.
-  useLab(({ eventLog }) => standingFaults(eventLog, null));
+  useLab((state) => faultsIn(state, null));
   useLab((state) => state.mode);
   useLab(choiceMoment);
   useLab(choiceProblem);

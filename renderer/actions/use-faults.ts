@@ -1,7 +1,8 @@
 /** The faults in force at the cursor, for views. */
 import { useMemo } from "react";
-import { type Fault, standingFaults } from "../../shared/trace/faults/in-force.ts";
+import type { Fault } from "../../shared/trace/faults/in-force.ts";
 import { modelAt, type SessionModel } from "../../shared/trace/state/model.ts";
+import { faultsIn } from "../base/present.ts";
 import { type LabStore, labStore, useLab } from "../base/store.ts";
 import { useAtCursor } from "../base/use-steady-model.ts";
 import { faultsInForce, wrongClocksAt } from "../../shared/pictures/cluster/node-faults.ts";
@@ -15,7 +16,7 @@ const isOver = ({ mode, eventLog, cursor }: LabStore): boolean =>
 
 /** The view is drawn again only when the faults change. */
 export function useFaults(): readonly Fault[] {
-  const faults = useLab(({ eventLog, cursor }) => standingFaults(eventLog, cursor));
+  const faults = useLab((state) => faultsIn(state, state.cursor));
   // A recording ends with the stop of all its nodes, which is not a fault.
   const hasEnded = useLab((state) => faults.some(isStop) && isOver(state));
   return useMemo(() => (hasEnded ? faults.filter((fault) => !isStop(fault)) : faults), [faults, hasEnded]);
@@ -24,8 +25,8 @@ export function useFaults(): readonly Fault[] {
 /** For the chips of the whole cluster. */
 export function useShownFaults(): readonly ShownFault[] {
   const faults = useFaults();
-  const { eventLog, cursor } = labStore.getState();
-  return withZoneFaults(faults, eventLog, cursor);
+  const state = labStore.getState();
+  return withZoneFaults(faults, state, state.cursor);
 }
 
 /** The active faults of each node's disk at the moment of the cursor. */

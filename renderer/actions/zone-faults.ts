@@ -1,11 +1,11 @@
 /** The faults as their chips show them: a zone whose nodes are all down or paused in the same way is one fault. */
 import type { TimeMs } from "../../shared/ids.ts";
-import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { Fault } from "../../shared/trace/faults/in-force.ts";
 import { faultLabel, statusLabel } from "../../shared/trace/faults/labels.ts";
-import { modelAt } from "../../shared/trace/state/model.ts";
 import { zonesOf } from "../../shared/trace/zones.ts";
 import { shownNodes } from "../base/nodes.ts";
+import { modelIn } from "../base/present.ts";
+import type { LabStore } from "../base/store.ts";
 
 export type ShownFault = Fault | { readonly kind: "zone"; readonly zone: string; readonly status: string };
 
@@ -15,13 +15,13 @@ export const chipLabel = (fault: ShownFault): string =>
 /** `faults` are those in force at `at`. The only node of a zone keeps its own name. */
 export function withZoneFaults(
   faults: readonly Fault[],
-  eventLog: EventLog,
+  state: LabStore,
   at: TimeMs | null,
 ): readonly ShownFault[] {
-  const zones = zonesOf(eventLog);
+  const zones = zonesOf(state.eventLog);
   const processes = faults.filter((fault) => fault.kind === "process");
   if (zones.size === 0 || processes.length < 2) return faults;
-  const members = Map.groupBy(shownNodes(modelAt(eventLog, at)), ({ node }) => zones.get(node));
+  const members = Map.groupBy(shownNodes(modelIn(state, at)), ({ node }) => zones.get(node));
   return faults.flatMap((fault): ShownFault[] => {
     const zone = fault.kind === "process" ? zones.get(fault.node) : undefined;
     if (fault.kind !== "process" || zone === undefined) return [fault];

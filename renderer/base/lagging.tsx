@@ -5,6 +5,7 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { createStore } from "zustand/vanilla";
 import { beforeNextFrame } from "./next-frame.ts";
+import { hasSituationChanged } from "./present.ts";
 import { labStore, ShownStore } from "./store.ts";
 
 import { useComingPart } from "./session/session-pager.ts";
@@ -32,7 +33,7 @@ export function Lagging({ children }: { readonly children: ReactNode }) {
       // Nodes and links are selected in the views themselves, where a delay would be felt.
       const isChosen =
         now.selection !== before.selection && now.selection !== null && now.selection.kind !== "event";
-      if (isChosen || now.session !== before.session) return copy();
+      if (isChosen || now.session !== before.session || hasSituationChanged(now, before)) return copy();
       // The timeline needs more than one frame to show another part.
       if (now.eventLog !== before.eventLog) restsUntil = performance.now() + restMs;
       if (isWaiting) return;

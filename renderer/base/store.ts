@@ -69,8 +69,6 @@ export type Overlay =
 /** Rates of the arriving events, measured over the last second. */
 export interface Rates {
   readonly eventsPerSecond: number;
-  /** The age of the newest events when they arrived here. */
-  readonly behindMs: number;
 }
 
 export interface LabStore extends Prefs {
@@ -78,6 +76,8 @@ export interface LabStore extends Prefs {
   readonly connected: "connecting" | "open" | "lost" | "refused";
   /** The lab has not answered for some seconds, although no connection was lost. */
   readonly isLabFrozen: boolean;
+  /** The shown events lack some that the lab recorded seconds ago (./as-of.ts). */
+  readonly isLagging: boolean;
   readonly connection: LabConnection | null;
   readonly files: Files | null;
   /** True in an exported page, which has one recording and no lab. */
@@ -293,6 +293,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   ...emptyHistory(),
   connected: "connecting",
   isLabFrozen: false,
+  isLagging: false,
   connection: null,
   files: null,
   isPage: false,
@@ -304,7 +305,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   leftRecording: null,
   session: null,
   loading: null,
-  rates: { eventsPerSecond: 0, behindMs: 0 },
+  rates: { eventsPerSecond: 0 },
   silentSeconds: 0,
   cursor: null,
   step: null,

@@ -1,10 +1,13 @@
 import { use, useEffect, useMemo, useReducer } from "react";
-import { modelAt, type SessionModel } from "../../shared/trace/state/model.ts";
+import type { SessionModel } from "../../shared/trace/state/model.ts";
+import { whyBehind } from "./as-of.ts";
+import { hasSituationChanged, modelIn } from "./present.ts";
 import { type LabStore, ShownStore, useLab } from "./store.ts";
 
 /**
  * The model at the cursor. While events stream in, it changes at most every `everyMs`, because a table would otherwise
- * be laid out in every frame at 1,000 events per second. When the cursor or the session changes, it changes at once.
+ * be laid out in every frame at 1,000 events per second. When the cursor, the session, a process or a link changes,
+ * it changes at once.
  */
 export function useSteadyModel(everyMs = 100): SessionModel {
   const store = use(ShownStore);
@@ -16,7 +19,8 @@ export function useSteadyModel(everyMs = 100): SessionModel {
       redraw();
     };
     const unsubscribe = store.subscribe((state, before) => {
-      if (state.cursor !== before.cursor || state.eventLog !== before.eventLog) redraw();
+      const hasMoved = state.cursor !== before.cursor || state.eventLog !== before.eventLog;
+      if (hasMoved || hasSituationChanged(state, before)) redraw();
       else if (state.eventLogVersion !== before.eventLogVersion && timer === null)
         timer = setTimeout(fire, everyMs);
     });
@@ -26,11 +30,10 @@ export function useSteadyModel(everyMs = 100): SessionModel {
       if (timer !== null) clearTimeout(timer);
     };
   }, [everyMs, store]);
-  const { eventLog, cursor } = store.getState();
-  const model = modelAt(eventLog, cursor);
+  const model = modelIn(store.getState(), store.getState().cursor);
   // The present of a live cluster goes on without events, and so do the ages that views show.
   const silentMs = useLab((state) =>
-    state.mode.kind === "live" && state.cursor === null ? 1_000 * state.silentSeconds : 0,
+    state.mode.kind === "live" && state.cursor === null && whyBehind(state) === null ? 1_000 * state.silentSeconds : 0,
   );
   return useMemo(() => (silentMs === 0 ? model : { ...model, at: model.at + silentMs }), [model, silentMs]);
 }

@@ -1,13 +1,13 @@
 /** The menu More faults: those of links, disks and clocks, and those that a kind of node adds. */
 import { useCallback, useState } from "react";
 import { faultMenus } from "../../shared/faults/table.ts";
-import { modelAt } from "../../shared/trace/state/model.ts";
 import { actionEntries, actionOf, linkRefusal, perform } from "../actions/act.ts";
 import { diskEntries } from "../actions/disk-commands.ts";
 import { actionOnEachNode, forEachNode } from "../actions/node-entries.ts";
 import { commandItem } from "../base/commands.ts";
 import { choiceMoment, labAtChoice } from "../base/demonstration.ts";
 import { kinds } from "../base/kind-views.ts";
+import { modelIn } from "../base/present.ts";
 import { labStore, useLab } from "../base/store.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
 import { LinkDialog } from "../cluster/link-form.tsx";
@@ -23,7 +23,7 @@ export function FaultMenu() {
       <MenuButton entries={() => faultEntries(() => setOpen(true))}>More faults</MenuButton>
       {isOpen && (
         <LinkDialog
-          settings={settingsOf(modelAt(labStore.getState().eventLog, choiceMoment()))}
+          settings={settingsOf(modelIn(labStore.getState(), choiceMoment()))}
           onClose={close}
         />
       )}

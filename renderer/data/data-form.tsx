@@ -2,12 +2,12 @@
 import { asKey } from "../../shared/ids.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
 import { statusLabel } from "../../shared/trace/faults/labels.ts";
-import { standingFaults } from "../../shared/trace/faults/in-force.ts";
-import { modelAt, type SessionModel } from "../../shared/trace/state/model.ts";
+import type { SessionModel } from "../../shared/trace/state/model.ts";
 import { useNodeColours } from "../base/colours.ts";
 import { choiceMoment } from "../base/demonstration.ts";
 import { useFeature } from "../base/features.ts";
 import { type ShownNode, shortName, shownNodes } from "../base/nodes.ts";
+import { faultsIn, modelIn } from "../base/present.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { InputField, SelectField } from "../base/ui/field.tsx";
@@ -43,7 +43,7 @@ export function DataForm({ form }: { readonly form: FormName }) {
   useSteadyModel(250);
   // A request goes to the cluster as it is now, wherever the cursor is, unless the user has gone back to a step.
   const step = useLab((state) => state.step);
-  const model = modelAt(labStore.getState().eventLog, step?.at ?? null);
+  const model = modelIn(labStore.getState(), step?.at ?? null);
   const data = useData();
   const { node: chosen, key, value, mode, asked, quorum, clients } = data;
   // A demonstration changes client and consistency often, so there each takes one click.
@@ -250,7 +250,7 @@ function LastFailure(props: {
 }) {
   const last = props.operations.find(({ op }) => formOf(op) === props.form);
   const key = useData((state) => state.key);
-  const faults = useLab((state) => standingFaults(state.eventLog, choiceMoment(state)));
+  const faults = useLab((state) => faultsIn(state, choiceMoment(state)));
   if (last?.failure == null || last.key !== key) return null;
   const { failure } = last;
   const help = remedy(failure, faults, !props.hasQuorum);

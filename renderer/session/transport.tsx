@@ -1,5 +1,6 @@
 import { ChevronsLeft, ChevronsRight, Pause, Play, SkipBack, StepBack, StepForward } from "lucide-react";
 import type { ReactNode } from "react";
+import { asOfText } from "../base/as-of.ts";
 import { runCommand } from "../base/commands.ts";
 import { useHasTimes } from "../base/session/imported.ts";
 import { isGoingOn, isSimulated, type LabStore, labStore, useLab } from "../base/store.ts";
@@ -128,12 +129,10 @@ function Moment() {
       : elapsed((cursor ?? eventLog.last) - eventLog.first, 1);
   });
   const present = useLab(isSimulated) ? "simulated" : "live";
-  const trouble = useLab(({ connected, isLabFrozen }) =>
-    connected === "lost" || connected === "refused" ? "offline" : isLabFrozen ? "no response" : null,
-  );
+  const asOf = useLab(asOfText);
   return (
-    <output className={styles["time"]} aria-live="off" data-live={text === null && trouble === null}>
-      {text ?? trouble ?? present}
+    <output className={styles["time"]} aria-live="off" data-live={text === null && asOf === null}>
+      {text ?? asOf ?? present}
     </output>
   );
 }

@@ -1,11 +1,12 @@
 /** The views below the timeline: their tabs, and the usual ones side by side or the one that was opened. */
 import { Maximize2, Minimize2, X } from "lucide-react";
 import { type CSSProperties, type FocusEvent, useEffect, useRef } from "react";
+import { AsOfNote } from "../base/as-of-note.tsx";
 import { showsDemonstration } from "../base/demonstration.ts";
 import { Lagging } from "../base/lagging.tsx";
 import { usedPointer } from "../base/pointer-focus.ts";
 import { labStore, useLab } from "../base/store.ts";
-import { Button, IconButton } from "../base/ui/button.tsx";
+import { IconButton } from "../base/ui/button.tsx";
 import { Panel } from "../base/ui/panel.tsx";
 import { Choice } from "../base/ui/toggle.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
@@ -18,7 +19,6 @@ import { type Tab, ViewTabs } from "./view-tabs.tsx";
 import styles from "./lab-views.module.css";
 import { shrink } from "./view-commands.ts";
 import { hasTab, type OpenView, overviewId, shownAlone, tabViews, usualViews } from "./views.ts";
-import { behindText } from "../base/session/past.ts";
 import { zonesOf } from "../../shared/trace/zones.ts";
 
 const enlarge = (id: ViewId) => labStore.getState().openView(id, { isEnlarged: true });
@@ -88,16 +88,6 @@ function useFocusKept(view: View, isEnlarged: boolean) {
   return box;
 }
 
-/** An enlarged view hides the timeline, which says this otherwise. */
-function SkipToNow() {
-  const behind = useLab(behindText);
-  return (
-    behind !== null && (
-      <Button onClick={() => labStore.getState().skipToNow()}>{behind} behind. Skip to now</Button>
-    )
-  );
-}
-
 function Beside({ part }: { readonly part: Part }) {
   const box = useScrollFocus<HTMLDivElement>();
   return (
@@ -118,7 +108,7 @@ export function OpenedView({ open, isUsual }: { readonly open: OpenView; readonl
   const tools = (
     <>
       {isEnlarged && isPast && <BackToPresent />}
-      {isEnlarged && !isPast && <SkipToNow />}
+      {isEnlarged && !isPast && <AsOfNote />}
       {part !== undefined && parts.length > 1 && (
         <Choice
           label={`Parts of ${named}`}

@@ -161,6 +161,7 @@ function inputOf(props: Given): EngineInput {
     anchor: props.anchor ?? null,
     seenBy: props.seenBy ?? null,
     followed: props.followed ?? null,
+    halts: props.halts,
     storyOrder: props.storyOrder ?? null,
     annotations: props.annotations ?? noAnnotations,
   };

@@ -365,6 +365,7 @@ export class Engine {
       ticks,
       lanes: this.#lanes,
       isWhole: this.#input.filter.membership,
+      halts: this.#input.halts,
       followed: this.#input.followed,
       isPerspective: viewpoint !== undefined,
       eventClock: this.#input.eventClock,

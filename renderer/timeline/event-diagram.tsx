@@ -6,6 +6,7 @@ import { Causality } from "../../shared/trace/order/causality.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { useShownAxis } from "../base/session/imported.ts";
 import { usePointed } from "../base/pointed.ts";
+import { unrecordedHalts } from "../base/present.ts";
 import { coneClock, orderOf } from "../base/event-clock.ts";
 import { isGoingOn, labStore, type LabStore, showsMembership, useLab } from "../base/store.ts";
 import { useDensity } from "../base/use-density.ts";
@@ -85,6 +86,7 @@ export function EventDiagram(props: LevelProps) {
     return new Causality(eventLog, (receive) => passes(receive, filter));
   }, [isPerspective, eventClock, eventLog, causality, filter]);
   const { isUnread, onLook } = useUnread();
+  const halts = useLab(unrecordedHalts);
   const density = useDensity();
   const axis = useShownAxis();
   const followed = useEventTones();
@@ -117,6 +119,7 @@ export function EventDiagram(props: LevelProps) {
         storyOrder={storyOrder}
         selection={selection}
         onSelect={state.select}
+        halts={halts}
         cursor={state.cursor}
         unfolding={state.unfolding}
         onCursor={state.setCursor}

@@ -1,10 +1,11 @@
 /** The timeline at the chosen level of detail. The window's keys move it. */
 import { useEffect, useState } from "react";
 import { perspectiveCommand } from "../actions/perspective.ts";
+import { AsOfNote } from "../base/as-of-note.tsx";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { registerCommands } from "../base/commands.ts";
 import { useFollowedTrace } from "../base/session/imported.ts";
-import { behindText, usePast } from "../base/session/past.ts";
+import { usePast } from "../base/session/past.ts";
 import { useComingPart } from "../base/session/session-pager.ts";
 import { type LabStore, labStore, select, selectedId, useLab } from "../base/store.ts";
 import { ContextMenu, type MenuEntry } from "../base/ui/menu.tsx";
@@ -126,7 +127,7 @@ export function Timeline() {
 function ReadingNotices() {
   const past = usePast();
   const cancelPart = useComingPart((state) => state.cancel);
-  const behind = useLab(behindText);
+  const isPresent = useLab(({ cursor, following }) => cursor === null && following);
   return (
     <>
       {past !== null && <p className={styles["past"]}>Earlier events are being read: {past}</p>}
@@ -135,11 +136,7 @@ function ReadingNotices() {
           Loading that part of the recording… Cancel
         </button>
       )}
-      {behind !== null && (
-        <button type="button" className={styles["behind"]} onClick={() => labStore.getState().skipToNow()}>
-          This window is {behind} behind. Skip to now
-        </button>
-      )}
+      {isPresent && <AsOfNote isFloating />}
     </>
   );
 }

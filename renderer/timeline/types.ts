@@ -9,6 +9,7 @@ import type { Density } from "../../shared/trace/state/density.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventClock } from "../../shared/trace/diagram/names.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
+import type { ModelNodeStatus } from "../../shared/trace/faults/processes.ts";
 import type { Scale } from "../../shared/trace/waits.ts";
 import type { Selection } from "../base/store.ts";
 import type { StoryOrder } from "./lanes/lane-order.ts";
@@ -132,6 +133,8 @@ export interface EngineInput {
   /** The event from which the ruler measures to the selected one. */
   readonly anchor: number | null;
   readonly annotations: Annotations;
+  /** The nodes that are down or paused now, although the events do not say so. */
+  readonly halts?: ReadonlyMap<string, ModelNodeStatus> | undefined;
   /** The moment that the panels show; null for the present. */
   readonly cursor: TimeMs | null;
   /** True when events after the cursor are not drawn. */

@@ -54,7 +54,8 @@ export interface SupervisorOptions {
   readonly onMessage?: (message: NodeToLab) => void;
   readonly onExit?: (node: ManagedNode) => void;
   readonly dataDirOf: (node: string) => string;
-  readonly onChange: () => void;
+  /** `isUrgent`: the status of a process has changed. */
+  readonly onChange: (isUrgent?: boolean) => void;
   /** Called before a change of the cluster's nodes or of their settings takes effect. */
   readonly onRoster: (roster: Roster) => void;
   /** Called when a process has ended unexpectedly, or is in trouble. "info": the user may have caused that on purpose. */
@@ -380,7 +381,7 @@ export class Supervisor implements NodeOwner {
   }
 
   onChange(): void {
-    this.#options.onChange();
+    this.#options.onChange(true);
   }
 
   #nodesChanged(): void {

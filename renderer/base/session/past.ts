@@ -1,6 +1,6 @@
 /** Texts for the progress of reading. A live session is read from its end, first the present and then the past. */
 import { type LabStore, useLab } from "../store.ts";
-import { agoText, elapsed } from "../format.ts";
+import { elapsed } from "../format.ts";
 
 /** How much of the session has been read, "2:07 of 27:30"; null when nothing more is being read. */
 function pastOf({ eventLog, loading }: LabStore): string | null {
@@ -10,11 +10,3 @@ function pastOf({ eventLog, loading }: LabStore): string | null {
 }
 
 export const usePast = (): string | null => useLab(pastOf);
-
-/** A shorter delay is not noticeable. */
-const noticedMs = 2_000;
-
-/** The delay of the live view behind the lab, "55 s"; null when there is none. */
-export function behindText({ mode, rates }: LabStore): string | null {
-  return mode.kind === "live" && rates.behindMs >= noticedMs ? agoText(rates.behindMs) : null;
-}

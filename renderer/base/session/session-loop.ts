@@ -1,6 +1,7 @@
 import type { LabConnection } from "../../../shared/contract/contract.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
+import { watchLag } from "../as-of.ts";
 import type { Files } from "../host/files.ts";
 import { labClock } from "../lab-clock.ts";
 import { createMeter } from "../meter.ts";
@@ -40,6 +41,7 @@ export function startSessionLoop(
     () => clearInterval(measuring),
     () => sessions.stopTimers(),
     () => joining.end(),
+    watchLag(),
     connection.on("state", (lab) => sessions.takeState(lab)),
     connection.on("events", ({ session, events }) => {
       if (session === sessions.live?.session) {

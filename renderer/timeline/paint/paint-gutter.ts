@@ -7,6 +7,7 @@ import { partitionIn, type Row, scrollBarPx } from "../lanes/layout.ts";
 import { sideOf } from "../../../shared/trace/faults/sides.ts";
 import { laneName } from "../../../shared/trace/imported/sketched.ts";
 import { fillRect, setFont } from "./canvas.ts";
+import { statusLabel } from "../../../shared/trace/faults/labels.ts";
 import { cutToFit } from "./paint-notes.ts";
 import type { Picture } from "./picture.ts";
 
@@ -154,7 +155,7 @@ function paintOpinion(picture: Picture, row: Row): void {
 
 /** Writes the state of a node below its name, at the right end of the view, unless it is simply running. */
 function paintStatus(
-  { bands, ctx, eventLog, now, tokens, tracks, view }: Picture,
+  { bands, ctx, eventLog, halts, now, tokens, tracks, view }: Picture,
   node: string,
   y: number,
   limit: number,
@@ -168,8 +169,9 @@ function paintStatus(
       band.from <= at &&
       (band.to === null || band.to > at),
   );
-  if (state === undefined) return;
-  const word = state.kind === "down" ? state.how : state.kind === "gap" ? "not recorded" : "paused";
+  const halt = halts?.get(node);
+  const word = halt ?? (state && (state.kind === "down" ? state.how : state.kind === "gap" ? "not recorded" : "paused"));
+  if (word === undefined) return;
   ctx.font = `600 ${tokens.size * 0.8}px ${tokens.font}`;
   ctx.fillStyle =
     word === "paused"
@@ -177,5 +179,5 @@ function paintStatus(
       : word === "not recorded" || isOrderly(word)
         ? tokens.text3
         : tokens.danger;
-  ctx.fillText(state.kind === "down" ? endLabel(eventLog, state) : word, tokens.size * 1.9, y);
+  ctx.fillText(halt === undefined && state?.kind === "down" ? endLabel(eventLog, state) : statusLabel(word), tokens.size * 1.9, y);
 }

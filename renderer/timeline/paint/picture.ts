@@ -9,7 +9,7 @@ import type { Stretch } from "../flags.ts";
 import type { Row } from "../lanes/layout.ts";
 import type { Tick } from "../navigation/ticks.ts";
 import type { Scene } from "../scene.ts";
-import type { TimelineSelection } from "../types.ts";
+import type { EngineInput, TimelineSelection } from "../types.ts";
 import type { Pen } from "./canvas.ts";
 import type { Unread } from "./paint-unread.ts";
 
@@ -27,6 +27,7 @@ export interface Picture extends Pen, Stretch {
   readonly ends: readonly LaneEnd[] | null;
   readonly selection: TimelineSelection | null;
   readonly lanes: readonly NodeId[];
+  readonly halts: EngineInput["halts"];
   readonly followed: EventTones | null;
   /** True when only the causal past of one node is shown. */
   readonly isPerspective: boolean;

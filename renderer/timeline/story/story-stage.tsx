@@ -21,6 +21,7 @@ import { versionsAt } from "../../../shared/pictures/story/versions.ts";
 import { walkSentence } from "../../../shared/explain/causes/walk.ts";
 import { hasBusyClients } from "../../../shared/trace/clients/latest-request.ts";
 import { clockWords } from "../../../shared/trace/diagram/names.ts";
+import { statusLabel } from "../../../shared/trace/faults/labels.ts";
 import { sentenceOf } from "../../../shared/trace/words/sentences.ts";
 import { describeTime } from "../../../shared/trace/imported/times.ts";
 import { useWaiting, waitingMenu } from "../../actions/waiting.ts";
@@ -28,6 +29,7 @@ import { plural } from "../../base/format.ts";
 import { useFeature } from "../../base/features.ts";
 import { shownKind } from "../../base/kind-views.ts";
 import { useByHand } from "../../base/offers.ts";
+import { unrecordedHalts } from "../../base/present.ts";
 import { isGoingOn, selectedId, useLab } from "../../base/store.ts";
 import { useSubject } from "../../base/subject.ts";
 import { Aloud } from "../../base/ui/aloud.tsx";
@@ -133,6 +135,7 @@ export function StoryStage({
           }}
         >
           {scene !== null && <Shapes layers={scene.picture.layers} />}
+          {scene !== null && <Halts scene={scene} />}
         </svg>
       </div>
       {scene !== null && <StoryFoot {...{ scene, stage, element }} />}
@@ -151,6 +154,21 @@ export function StoryStage({
       <Spoken selected={selected} />
     </div>
   );
+}
+
+/** Below the name of each node that is down or paused, as long as the events lack that. */
+function Halts({ scene: { picture, size } }: { readonly scene: Scene }) {
+  const halts = useLab(unrecordedHalts);
+  return picture.rows.map(({ nodes, y }) => {
+    const status = nodes.length === 1 ? halts?.get(nodes[0]!) : undefined;
+    return (
+      status && (
+        <text key={nodes[0]} className={styles["halt"]} data-status={status} x={picture.plot.left - size.em * 0.8} y={y + size.em * 1.5} fontSize={size.em * 0.9}>
+          {statusLabel(status)}
+        </text>
+      )
+    );
+  });
 }
 
 /** Scrolls to the lane of the selected event, the marked fault or the subject's request, or else to the top. */

@@ -162,3 +162,10 @@ export abstract class Link<Item> {
 }
 
 export const microseconds = (ms: number): number => Math.round(ms * 1_000);
+
+/** The settings that differ from those of a link at rest. Their order is part of every simulated trace. */
+export function faultsOf(link: LinkFaults): Partial<LinkFaults> {
+  const { blocked, clogged, latency, loss, duplicate, reorder, bandwidth } = link;
+  const settings = { blocked, clogged, latency, loss, duplicate, reorder, bandwidth };
+  return Object.fromEntries(Object.entries(settings).filter(([, value]) => Boolean(value)));
+}

@@ -13,7 +13,7 @@ import type { LabRecorder } from "../types.ts";
 import type { Undoable } from "../undo.ts";
 import type { Zones } from "../zones.ts";
 import type { LinkSnapshot, LinkTable } from "./link-table.ts";
-import type { LinkFaults } from "./link.ts";
+import { faultsOf, type LinkFaults } from "./link.ts";
 import { orderedPairs, pairName, type PartitionRequest, planPartition } from "./partition.ts";
 import type { RuleTable } from "./rule-table.ts";
 
@@ -292,11 +292,4 @@ export class Network {
     this.#proxies?.follow(this.#links);
     this.#onChange?.();
   }
-}
-
-/** The settings that differ from those of a link at rest. Their order is part of every simulated trace. */
-function faultsOf(link: LinkFaults): Partial<LinkFaults> {
-  const { blocked, clogged, latency, loss, duplicate, reorder, bandwidth } = link;
-  const settings = { blocked, clogged, latency, loss, duplicate, reorder, bandwidth };
-  return Object.fromEntries(Object.entries(settings).filter(([, value]) => Boolean(value)));
 }

@@ -122,11 +122,16 @@ const followerOf = oncePer((eventLog: EventLog) => {
   };
   const following = new Following(eventLog, { again, later });
   again();
-  return (): FaultModel => {
+  return (more?: readonly RecordedEvent[]): FaultModel => {
     following.catchUp();
+    if (more !== undefined) return new FaultModel(eventLog).over([...changes, ...more]);
     return (model ??= new FaultModel(eventLog).over(changes));
   };
 });
+
+/** With `more`, a new model that has taken these events last. Otherwise the same until an event can change it. */
+export const faultModelOf = (eventLog: EventLog, more?: readonly RecordedEvent[]): FaultModel =>
+  followerOf(eventLog)(more);
 
 /** In the order in which they began. The same array until an event arrives that can change it. */
 export const faultIntervals = (eventLog: EventLog): readonly Interval[] => followerOf(eventLog)().intervals;
@@ -181,6 +186,14 @@ export class FaultModel {
 
   get intervals(): readonly Interval[] {
     return this.#all;
+  }
+
+  get statuses(): ReadonlyMap<NodeId, ModelNodeStatus> {
+    return this.#statuses;
+  }
+
+  get network(): Readonly<NetworkState> {
+    return this.#network;
   }
 
   /** Those that have not ended, in the order in which they began. */

@@ -13,6 +13,7 @@
  * one with each piece of its past.
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
+import { none } from "../../lists.ts";
 import { memoise } from "../../memoise.ts";
 import type { DataOperation } from "../../node/types.ts";
 import type { RecordedEvent } from "../../events/event.ts";
@@ -53,7 +54,7 @@ class Folding {
   #interval = intervalMin;
   /** The end of a live history, folded in place; null when folding must start from a checkpoint again. */
   #tip: Checkpoint | null = null;
-  #last: { version: number; at: TimeMs | null; model: SessionModel } | null = null;
+  #last: { version: number; at: TimeMs | null; more: readonly RecordedEvent[]; model: SessionModel } | null = null;
 
   constructor(eventLog: EventLog) {
     this.#eventLog = eventLog;
@@ -64,16 +65,18 @@ class Folding {
     });
   }
 
-  modelAt(at: TimeMs | null): SessionModel {
+  modelAt(at: TimeMs | null, more: readonly RecordedEvent[] = none): SessionModel {
     const eventLog = this.#eventLog;
-    if (this.#last?.version === eventLog.version && this.#last.at === at) return this.#last.model;
+    if (this.#last?.version === eventLog.version && this.#last.at === at && this.#last.more === more) return this.#last.model;
     this.#following.catchUp();
     this.#takeKeyframes();
     this.#advance(this.#order.length - unsettled);
     const time = at ?? eventLog.last;
     const end = at === null ? this.#order.length : lowerBound(this.#order, (event) => event.at <= time);
-    const model = seal(this.#stateAfter(end), time, eventLog.lanes);
-    this.#last = { version: eventLog.version, at, model };
+    const state = this.#stateAfter(end);
+    for (const event of more) fold(state, event);
+    const model = seal(state, time, eventLog.lanes);
+    this.#last = { version: eventLog.version, at, more, model };
     return model;
   }
 
@@ -173,3 +176,7 @@ const foldingOf = memoise((eventLog: EventLog) => new Folding(eventLog));
 /** The model at a moment; null for the end of the event log, which is now while it is live. */
 export const modelAt = (eventLog: EventLog, at: TimeMs | null): SessionModel =>
   foldingOf(eventLog).modelAt(at);
+
+/** The model at the end of the event log, if these events followed. */
+export const modelAfter = (eventLog: EventLog, more: readonly RecordedEvent[]): SessionModel =>
+  foldingOf(eventLog).modelAt(null, more);

@@ -9,17 +9,6 @@ it("counts replies and events per second, then begins anew", () => {
   const meter = createMeter();
   meter.count([eventOf(1, { at: labAt(990) }), eventOf(2, { name: "reply", at: labAt(995) })], 1_000);
   meter.count([eventOf(3, { name: "reply", at: labAt(1_435) })], 1_440);
-  expect(meter.read(1_500)).toEqual({ eventsPerSecond: 6, behindMs: 0 });
-  expect(meter.read(2_500)).toEqual({ eventsPerSecond: 0, behindMs: 0 });
-});
-
-it("tells how far behind the newest events are, whatever the clocks say and whatever comes late", () => {
-  const meter = createMeter();
-  meter.count([eventOf(1, { at: labAt(995) })], 1_000);
-  meter.read(1_500);
-  meter.count([eventOf(2, { at: labAt(1_600) })], 9_605);
-  meter.count([eventOf(3, { at: labAt(900) })], 9_700);
-  expect(meter.read(9_900).behindMs).toBe(8_000);
-  meter.count([eventOf(4, { at: labAt(10_000) })], 10_005);
-  expect(meter.read(10_100).behindMs).toBe(0);
+  expect(meter.read(1_500)).toEqual({ eventsPerSecond: 6 });
+  expect(meter.read(2_500)).toEqual({ eventsPerSecond: 0 });
 });

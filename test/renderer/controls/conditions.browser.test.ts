@@ -2,7 +2,6 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { useRealWindow } from "../shell/real-window.ts";
-import { spoilTab } from "../shell/shared-tab.ts";
 import { command, enlarge, goTo, openView } from "../shell/ways.ts";
 
 const real = useRealWindow(3, { hasLessons: false });
@@ -50,21 +49,4 @@ it("states them in the bar, the form, the statistics and the list of recordings"
     .getByText(/sync off · hints off · slow motion/)
     .waitFor();
   expect(real.complaints).toEqual([]);
-});
-
-it("says how far it lags, on the timeline and above an enlarged view", async () => {
-  const { page, running } = real;
-  let delayMs = 0;
-  spoilTab();
-  await page.routeWebSocket(/./, (socket) =>
-    socket.connectToServer().onMessage((message) => void setTimeout(() => socket.send(message), delayMs)),
-  );
-  await page.reload();
-  await page.getByRole("heading", { name: "A real cluster of 3 nodes" }).waitFor();
-  await running.call("data.put", { node: "node-1", key: "cart", value: "tea" });
-  await page.getByRole("treeitem").first().waitFor();
-  delayMs = 3_000;
-  await page.getByRole("button", { name: /^This window is [\d.]+ s behind/ }).waitFor();
-  await enlarge(page, "cluster");
-  await page.getByRole("button", { name: /^[\d.]+ s behind\. Skip to now/ }).waitFor();
 });

@@ -1,5 +1,5 @@
 /** The actions on a Raft group and on its members, for the Raft panel, the menus of nodes and the palette. */
-import { modelAt } from "../../../../shared/trace/state/model.ts";
+import { modelIn } from "../../../base/present.ts";
 import {
   describeLedGroups,
   groupsOf,
@@ -23,7 +23,7 @@ const nobody: RaftGroup = {
   configuration: { voters: [], outgoing: [], learners: [] },
 };
 
-const groupsNow = (): RaftGroup[] => groupsOf(modelAt(labStore.getState().eventLog, choiceMoment()));
+const groupsNow = (): RaftGroup[] => groupsOf(modelIn(labStore.getState(), choiceMoment()));
 export const raftLeadOf = (node: string): string | null => describeLedGroups(groupsNow(), node);
 const needsLeader = ({ leader }: RaftGroup) =>
   leader === null ? "The group has no leader now: wait for the election, or start one." : null;
