@@ -4,7 +4,7 @@
  *
  * This class connects the parts of a cluster. Once a second it polls for processes that were paused from outside,
  * records the effect of faults, refreshes the counts, and checks the free disk space. It also records when the lab itself
- * has stood still.
+ * has stood still or run late.
  */
 import { setTimeout as wait } from "node:timers/promises";
 import type { LabState, NodeState } from "../../shared/contract/contract.ts";
@@ -34,6 +34,7 @@ import type { DiskShortage } from "./disk-shortage.ts";
 import { DiskFaults } from "./disks/faults.ts";
 import { StorageReaders } from "./disks/storage-readers.ts";
 import { NodeFaults } from "./faults.ts";
+import { Lateness } from "./lateness.ts";
 import { handOf } from "./live-hand.ts";
 import type { ManagedNode } from "./processes/managed-node.ts";
 import { Recorder } from "../sessions/recorder.ts";
@@ -102,6 +103,7 @@ export class Cluster implements LabCluster {
   readonly #links: LinkTable;
   readonly #rules = new RuleTable();
   readonly #polling = new Set<ManagedNode>();
+  readonly #lateness = new Lateness();
   readonly #contexts = new ContextCheck();
   /** Called when something changes while `start` waits for the cluster to be ready or closed. */
   #onProgress: (() => void) | null = null;
@@ -205,7 +207,10 @@ export class Cluster implements LabCluster {
         const timer = setInterval(beat, ms);
         return () => clearInterval(timer);
       },
-      onChange: options.onChange,
+      onChange: () => {
+        if (this.#hasClients) this.#lateness.watch(true);
+        options.onChange();
+      },
     });
     this.check = new SessionCheck(this, {
       isJoined: this.isJoined,
@@ -252,6 +257,11 @@ export class Cluster implements LabCluster {
   locateClients(node: string | null): void {
     if (this.workload?.locateClients !== undefined) return this.workload.locateClients(node);
     throw new LabError("refused", "Only the clients of real servers have a location.");
+  }
+
+  /** A load is running, or the cluster serves a run of a scenario. */
+  get #hasClients(): boolean {
+    return !this.#isClosed && (this.tempo.load.running || this.settings.scratch !== undefined);
   }
 
   get isJoined(): boolean {
@@ -346,7 +356,7 @@ export class Cluster implements LabCluster {
   /** Resolves when the events of the running nodes so far are in the recording. */
   async recordAll(): Promise<void> {
     await this.supervisor.fence();
-    this.backend.clientTimes?.recordIn(this.recorder);
+    this.#recordClientTimes();
     this.recorder.flush();
   }
 
@@ -395,7 +405,8 @@ export class Cluster implements LabCluster {
     this.tempo.close();
     this.hand?.cancel();
     if (this.hand?.isOn === true) this.recorder.lab("closing", {});
-    this.backend.clientTimes?.recordIn(this.recorder);
+    this.#recordClientTimes();
+    this.#lateness.watch(false);
     this.backend.close();
     await this.#watch?.close();
     await this.supervisor.close();
@@ -406,12 +417,19 @@ export class Cluster implements LabCluster {
 
   #beginWatching(): void {
     this.#beat = setInterval(() => this.#onBeat(), beatMs);
+    this.#lateness.watch(this.#hasClients);
     this.#ignoreStandstills = onStandstill((standstill) => this.recorder.lab("stood-still", standstill));
+  }
+
+  #recordClientTimes(): void {
+    this.backend.clientTimes?.recordIn(this.recorder);
+    this.#lateness.recordIn(this.recorder);
   }
 
   #onBeat(): void {
     this.network.recordEffect();
-    this.backend.clientTimes?.recordIn(this.recorder);
+    this.#recordClientTimes();
+    this.#lateness.watch(this.#hasClients);
     this.supervisor.lookForHangs();
     for (const node of this.supervisor.all()) void this.#pollPauseState(node);
     this.#spareDisk(this.#options.diskShortage?.() ?? null);

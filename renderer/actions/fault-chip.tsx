@@ -14,9 +14,7 @@ function endingNow(label: string, state: LabStore): Ending | null {
   if (state.mode.kind !== "live") return null;
   const at = choiceMoment(state);
   const faults = faultsIn(state, at);
-  const fault = [...faults, ...withZoneFaults(faults, state, at)].find(
-    (each) => chipLabel(each) === label,
-  );
+  const fault = [...faults, ...withZoneFaults(faults, state, at)].find((each) => chipLabel(each) === label);
   return fault === undefined ? null : endingOf(fault, labOf(state));
 }
 

@@ -1,6 +1,6 @@
 /** The one definition of a picture that is behind the lab, and its words. */
 import type { SessionInfo } from "../../shared/contract/state.ts";
-import { elapsed } from "./format.ts";
+import { minutesText } from "./format.ts";
 import { liveLab } from "./present.ts";
 import { isGoingOn, labStore, type LabStore } from "./store.ts";
 
@@ -22,7 +22,7 @@ export function whyBehind(state: LabStore): string | null {
 export function asOfText(state: LabStore): string | null {
   const { first, last, size } = state.eventLog;
   const why = whyBehind(state);
-  return why === null || size === 0 ? why : `as of ${elapsed(last - first, 1_000)}`;
+  return why === null || size === 0 ? why : `as of ${minutesText(last - first)}`;
 }
 
 /** Whether the shown events end before this many of the live session. */

@@ -45,7 +45,8 @@ function processActs(state: NodeState, recorded: ModelNodeStatus | undefined): A
   const { id: node, status, address, pid, life, clockStore } = state;
   // The lab's state has no word for these two ends, and the events none for a stop in progress.
   const isFiner = recorded === "leave failed" || recorded === "removed";
-  if (status === recorded || status === "stopping" || (isFiner && isDown(status as ModelNodeStatus))) return [];
+  if (status === recorded || status === "stopping" || (isFiner && isDown(status as ModelNodeStatus)))
+    return [];
   const act = (name: string, more: object = {}): Act => ({ name, detail: { node, ...more } });
   const acts = {
     starting: [act("restart")],
@@ -117,7 +118,8 @@ function unrecordedIn(state: Shown, at: TimeMs | null): Unrecorded | null {
   const recorded = faultModelOf(eventLog);
   // The first events are still being read.
   if (recorded.statuses.size === 0) return null;
-  return knownFor(recorded).of(situationOf(lab), () => ({ found: unrecordedOf(eventLog, recorded, lab) })).found;
+  return knownFor(recorded).of(situationOf(lab), () => ({ found: unrecordedOf(eventLog, recorded, lab) }))
+    .found;
 }
 
 /** The model at a moment; null for the present, or the end of a recording. */

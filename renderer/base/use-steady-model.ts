@@ -33,7 +33,9 @@ export function useSteadyModel(everyMs = 100): SessionModel {
   const model = modelIn(store.getState(), store.getState().cursor);
   // The present of a live cluster goes on without events, and so do the ages that views show.
   const silentMs = useLab((state) =>
-    state.mode.kind === "live" && state.cursor === null && whyBehind(state) === null ? 1_000 * state.silentSeconds : 0,
+    state.mode.kind === "live" && state.cursor === null && whyBehind(state) === null
+      ? 1_000 * state.silentSeconds
+      : 0,
   );
   return useMemo(() => (silentMs === 0 ? model : { ...model, at: model.at + silentMs }), [model, silentMs]);
 }

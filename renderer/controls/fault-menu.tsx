@@ -22,10 +22,7 @@ export function FaultMenu() {
     <>
       <MenuButton entries={() => faultEntries(() => setOpen(true))}>More faults</MenuButton>
       {isOpen && (
-        <LinkDialog
-          settings={settingsOf(modelIn(labStore.getState(), choiceMoment()))}
-          onClose={close}
-        />
+        <LinkDialog settings={settingsOf(modelIn(labStore.getState(), choiceMoment()))} onClose={close} />
       )}
     </>
   );

@@ -402,6 +402,8 @@ export const labEvents = {
    * two times are equal where the clock of the events stood still too, as on Linux during a sleep.
    */
   "stood-still": { from: number, to: number, ms: number },
+  /** In these `spans`, the lab's timers were at least 50 ms late, and so were its clients. Recorded during a load or a run, about once a second. */
+  "ran-late": { spans: list(object({ from: number, to: number })) },
   /** The lab kills a node. Its acts are recorded before they are carried out. */
   kill: { node: text, pid: number },
   /** A node is frozen. `expected` is false when somebody else did that. A node of a joined cluster has no `pid`. */
@@ -635,6 +637,8 @@ export const labEvents = {
         error: optional(text),
         abandoned: mark,
         unknown: mark,
+        /** The lab sent it so much later than its backoff ended. */
+        lateMs: optional(number),
       }),
     ),
   },
@@ -695,6 +699,7 @@ export const labNotes = [
   "request-ended",
   "client-request",
   "client-times",
+  "ran-late",
   "demonstration",
   "end-faults",
   "checked",

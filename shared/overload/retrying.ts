@@ -75,7 +75,14 @@ export const idempotencyKeyOf = (
   { id, op }: ClientRequest,
 ): string | undefined => (retries > 0 && idempotent !== false && op !== "get" ? `request-${id}` : undefined);
 
+/** A timer has this precision. */
+export const timerMs = 2;
+
 const rounded = (ms: number): number => Math.round(ms * 1_000) / 1_000;
+
+/** After the attempt with this number. */
+export const longestBackoffMs = ({ backoff }: RetryPolicy, number: number): number =>
+  Math.min(backoffMsMax, backoff * 2 ** (number - 1));
 
 function nextNode({ retryOn }: RetryPolicy, tried: readonly string[], host: ClientHost): string | undefined {
   const [nodes, last] = [host.nodes(), tried.at(-1)!];
@@ -101,15 +108,16 @@ export function makeRequest(
     const optional = withoutAbsent({ value: value && tracedValue(value), consistency, stoppedBy });
     done({ id, op, key, ...optional, ms: rounded(host.now() - beganAt), attempts });
   };
-  const retry = (): void => {
+  const retry = (dueAt?: TimeMs): void => {
     const tried = attempts.map(({ node }) => node);
     const node = nextNode(policy, tried, host);
     if (node === undefined) finish();
     else if (leftMs() <= 0) finish("deadline");
-    else send(node);
+    else send(node, dueAt);
   };
-  const send = (node: string): void => {
+  const send = (node: string, dueAt?: TimeMs): void => {
     const [sentAt, number] = [host.now(), attempts.length + 1];
+    const lateMs = rounded(sentAt - (dueAt ?? sentAt));
     const untilDeadlineMs = leftMs();
     const timeoutMs = Math.min(policy.timeout, untilDeadlineMs);
     host.send(node, { id: attemptId(id, number), number, of: id, timeoutMs }, (failure) => {
@@ -120,17 +128,19 @@ export function makeRequest(
         ...(failure !== null && { error: failure.code }),
         ...(failure?.definite === false && op !== "get" && { unknown: true }),
         ...(failure?.isAbandoned && { abandoned: true }),
+        ...(lateMs > timerMs && { lateMs }),
       });
       if (failure === null) host.budget?.succeeded(number > 1);
       // Not by the clock, because a real timer may fire a little early.
       if (failure?.isAbandoned && timeoutMs === untilDeadlineMs) return finish("deadline");
       if (failure === null || number > policy.retries || finalErrors.has(failure.code)) return finish();
-      const longestMs = Math.min(backoffMsMax, policy.backoff * 2 ** (number - 1));
+      const longestMs = longestBackoffMs(policy, number);
       const waitMs = longestMs === 0 ? 0 : host.random() * longestMs;
+      const retryAt = host.now() + waitMs;
       if (waitMs >= leftMs()) finish("deadline");
       else if (host.budget?.take() === false) finish("budget");
       else if (longestMs === 0) retry();
-      else host.after(waitMs, retry);
+      else host.after(waitMs, () => retry(retryAt));
     });
   };
   send(request.node);

@@ -18,7 +18,7 @@ const subjectOf = ({ message, request }: RecordedEvent): string | undefined => m
 
 /** These say which nodes and faults there are, and where the recording was limited. */
 const isSetting = ({ node, type, name }: RecordedEvent): boolean =>
-  (node === labLane && !["request-ended", "client-times", "client-request"].includes(name)) ||
+  (node === labLane && !["request-ended", "client-times", "client-request", "ran-late"].includes(name)) ||
   (type === "local" && ["start", "role", "limited", "misbehaved"].includes(name));
 
 /**

@@ -1,8 +1,9 @@
-/** The times in which the lab itself stood still, as when its machine slept. */
+/** The times in which the lab itself stood still, as when its machine slept, or only ran late. */
 import { labLane, type RecordedEvent } from "../events/event.ts";
 import { detailOf } from "../events/typed.ts";
 import type { TimeMs } from "../ids.ts";
 import { duration } from "../text/time.ts";
+import type { TimeSpan } from "./search/subject.ts";
 
 /** `from` and `to` are equal where the clock of the events stood still too. */
 export interface Standstill {
@@ -19,6 +20,13 @@ export function standstillsIn(events: readonly RecordedEvent[]): Standstill[] {
       return { from, to, ms };
     });
 }
+
+/** Empty for any event but "ran-late". */
+export const lateSpansOf = (event: RecordedEvent): TimeSpan[] =>
+  (detailOf(event, "ran-late").spans ?? []).map(({ from = event.at, to = event.at }) => ({ from, to }));
+
+/** A clause: "the lab ran late for 3 s". */
+export const describeLateness = (ms: number): string => `the lab ran late for ${duration(ms)}`;
 
 /** A clause: "The lab stood still for 15 s". */
 export function describeStandstills(standstills: readonly Pick<Standstill, "ms">[]): string {

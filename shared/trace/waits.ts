@@ -149,7 +149,7 @@ function betweenWork(eventLog: EventLog): Scale {
 }
 
 /** The lab records these by the clock, and not when something happens. */
-const isTally = ({ name }: RecordedEvent): boolean => name === "effect" || name === "client-times";
+const isTally = ({ name }: RecordedEvent): boolean => ["effect", "client-times", "ran-late"].includes(name);
 
 /** Events that a viewer can see. For membership, each piece of news counts once, when the first node has it. */
 function happenings(eventLog: EventLog): readonly RecordedEvent[] {

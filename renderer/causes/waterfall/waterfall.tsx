@@ -31,6 +31,7 @@ const tones: Readonly<Record<PartKind, string>> = {
   pause: "blocked",
   held: "blocked",
   "stalled-lab": "blocked",
+  "late-lab": "blocked",
   missing: "missing",
   backoff: "idle",
   timer: "idle",

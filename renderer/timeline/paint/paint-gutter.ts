@@ -170,7 +170,8 @@ function paintStatus(
       (band.to === null || band.to > at),
   );
   const halt = halts?.get(node);
-  const word = halt ?? (state && (state.kind === "down" ? state.how : state.kind === "gap" ? "not recorded" : "paused"));
+  const word =
+    halt ?? (state && (state.kind === "down" ? state.how : state.kind === "gap" ? "not recorded" : "paused"));
   if (word === undefined) return;
   ctx.font = `600 ${tokens.size * 0.8}px ${tokens.font}`;
   ctx.fillStyle =
@@ -179,5 +180,9 @@ function paintStatus(
       : word === "not recorded" || isOrderly(word)
         ? tokens.text3
         : tokens.danger;
-  ctx.fillText(halt === undefined && state?.kind === "down" ? endLabel(eventLog, state) : statusLabel(word), tokens.size * 1.9, y);
+  ctx.fillText(
+    halt === undefined && state?.kind === "down" ? endLabel(eventLog, state) : statusLabel(word),
+    tokens.size * 1.9,
+    y,
+  );
 }

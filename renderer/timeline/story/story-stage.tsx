@@ -163,7 +163,14 @@ function Halts({ scene: { picture, size } }: { readonly scene: Scene }) {
     const status = nodes.length === 1 ? halts?.get(nodes[0]!) : undefined;
     return (
       status && (
-        <text key={nodes[0]} className={styles["halt"]} data-status={status} x={picture.plot.left - size.em * 0.8} y={y + size.em * 1.5} fontSize={size.em * 0.9}>
+        <text
+          key={nodes[0]}
+          className={styles["halt"]}
+          data-status={status}
+          x={picture.plot.left - size.em * 0.8}
+          y={y + size.em * 1.5}
+          fontSize={size.em * 0.9}
+        >
           {statusLabel(status)}
         </text>
       )

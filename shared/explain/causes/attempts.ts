@@ -5,6 +5,7 @@ import { explainerOf } from "../../kinds/questions.ts";
 import { counted, plural } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
 import { attemptsOf, type RecordedAttempt } from "../../trace/clients/attempts.ts";
+import { leftAt } from "../../trace/clients/requests.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { lifetimesOf } from "../../trace/faults/intervals.ts";
 import { describeRefusal, keyTitle } from "../../trace/keys/requests.ts";
@@ -13,8 +14,9 @@ import { claiming, remark, type Sentence } from "../claims/sentence.ts";
 import { distinct, type Draft, type Inquiry, is, reporting, say } from "../explanation.ts";
 import { admissionOf, type ClientWait, laneFrom, leadOf, replyTo } from "../waits/client.ts";
 import { largestParts } from "../waits/largest.ts";
+import { labDelaysAt } from "../waits/stalls.ts";
 import { claimedCause, nodeList } from "./cause.ts";
-import { delaysOn } from "./delays.ts";
+import { delaysOn, shareSentences } from "./delays.ts";
 import type { Obstacles, Question } from "./question.ts";
 import { namesFault } from "./undelivered.ts";
 
@@ -84,7 +86,14 @@ export function reasonsOfAttempt(inquiry: Inquiry, attempt: ClientWait, hasRespo
     ? tracer.obstaclesOf(inquiry, admitted, lead, momentAt(eventLog, to, admitted))
     : undefined;
   if (found !== undefined && namesFault(inquiry, found.reasons)) return found;
-  const delays = delaysOn(inquiry, tracer.pathOf(inquiry, admitted, lead, to).path, to);
+  const { path } = tracer.pathOf(inquiry, admitted, lead, to);
+  // The response may have left in time, and not have been read.
+  const unread = reply === undefined ? [] : labDelaysAt(eventLog, attempt.node, { from: leftAt(reply), to });
+  const [first, ...others] = unread.filter(({ kind }) => kind === "late-lab");
+  const delays = [
+    ...delaysOn(inquiry, path, to),
+    ...shareSentences(inquiry, path, first ? [[first, ...others]] : [], to),
+  ];
   return { reasons: [...delays, ...(found?.reasons ?? [])], awaited: found?.awaited ?? [] };
 }
 

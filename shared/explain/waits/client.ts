@@ -10,7 +10,7 @@ import { eventsOfRequest } from "../../trace/search/subjects.ts";
 import { conditionAt } from "./links.ts";
 import { endAfter } from "./messages.ts";
 import { Cursor, type Path } from "./spans.ts";
-import { diskWaitOf, stallsAt, unrecorded } from "./stalls.ts";
+import { diskWaitOf, labDelaysAt, stallsAt, unrecorded } from "./stalls.ts";
 
 export interface ClientWait extends TimeSpan {
   readonly node: string;
@@ -47,7 +47,12 @@ export function leadOf(eventLog: EventLog, { node, from, to, admitted }: ClientW
   // In the simulator, a request that has left the queue may still wait for a flush.
   const diskMs = queuedMs > 0 ? (fieldOf(admitted, "waited")?.disk ?? 0) : 0;
   const silence = admitted === undefined ? ({ kind: "missing", node } as const) : undefined;
-  cursor.fill(end - queuedMs - diskMs, known, unrecorded(eventLog, { kind: "link", node }, silence));
+  const late = labDelaysAt(eventLog, node, { from, to: end });
+  cursor.fill(
+    end - queuedMs - diskMs,
+    [...known, ...late],
+    unrecorded(eventLog, { kind: "link", node }, silence),
+  );
   cursor.fill(end, known, () => ({ kind: "queue", node, fault: conditionAt(eventLog, "queue", end) }));
   return [{ node, events: admitted === undefined ? [] : [admitted], spans: cursor.spans }];
 }

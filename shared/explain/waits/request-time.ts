@@ -2,12 +2,15 @@
 import type { RecordedEvent } from "../../events/event.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import { explainerOf } from "../../kinds/questions.ts";
+import { clientIn } from "../../overload/client-settings.ts";
+import { longestBackoffMs, timerMs } from "../../overload/retrying.ts";
 import { attemptsOf } from "../../trace/clients/attempts.ts";
 import { isReply, isRequest, leftAt, requestOf } from "../../trace/clients/requests.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { isOutcome } from "../../trace/impact/figures.ts";
 import { describeRefusal } from "../../trace/keys/requests.ts";
 import { factsOf } from "../../trace/outline/outline.ts";
+import { lastingList } from "../../trace/outside.ts";
 import { eventsOfRequest } from "../../trace/search/subjects.ts";
 import type { RequestTracer } from "../causes/question.ts";
 import type { Inquiry } from "../explanation.ts";
@@ -15,7 +18,7 @@ import { admissionOf, type ClientWait, leadOf, replyTo } from "./client.ts";
 import { endAfter } from "./messages.ts";
 import { contiguous } from "./paths.ts";
 import { clipped, clippedPath, Cursor, type Hop, type Path, spansOf } from "./spans.ts";
-import { stallsAt, unrecorded } from "./stalls.ts";
+import { isSimulated, labDelaysAt, stallsAt, unrecorded } from "./stalls.ts";
 import type { AttemptTime, RequestTime, TimePart } from "./types.ts";
 import { labelOf, summaryOf } from "./words.ts";
 
@@ -23,6 +26,7 @@ interface Attempt extends ClientWait {
   /** Undefined if it has succeeded, or has not ended. */
   readonly error: string | undefined;
   readonly isPending?: boolean;
+  readonly lateMs?: number;
   /** The lab's event about it. */
   readonly note?: RecordedEvent | undefined;
 }
@@ -36,7 +40,7 @@ export function requestTimeOf(inquiry: Inquiry, event: RecordedEvent): RequestTi
   if (first === undefined || last === undefined) return null;
   const lines = attempts.map((attempt, index) => {
     const { path, note } = traced(inquiry, tracer!, attempt);
-    return { attempt, note, path: [...backoffBefore(attempt, attempts[index - 1]), ...path] };
+    return { attempt, note, path: [...backoffBefore(eventLog, attempts, index), ...path] };
   });
   const waited = lines.flatMap(({ attempt, path }) => clipped(spansOf(path), -Infinity, attempt.to));
   return {
@@ -132,7 +136,8 @@ function traced(
   const cursor = new Cursor(spansOf(shown).at(-1)?.to ?? from, to);
   const reply = admitted && replyTo(eventLog, admitted);
   const known = [
-    ...(reply ? [] : endAfter(eventLog, node, from)),
+    // Once the response has left, nothing at the node can delay it.
+    ...(reply ? labDelaysAt(eventLog, node, { from: leftAt(reply), to }) : endAfter(eventLog, node, from)),
     ...stallsAt(eventLog, node, { from: cursor.at, to }),
   ];
   cursor.fill(to, known, unrecorded(eventLog, { kind: "link", node }));
@@ -142,16 +147,28 @@ function traced(
   };
 }
 
-const backoffBefore = ({ node, from }: Attempt, earlier: Attempt | undefined): Path =>
-  earlier === undefined
-    ? []
-    : [
-        {
-          node,
-          events: [],
-          spans: clipped([{ kind: "backoff", node, from: earlier.to, to: from }], -Infinity, Infinity),
-        },
-      ];
+const loadsIn = lastingList((event) => isLab(event, "load"));
+
+/** Recordings without `lateMs` still have the setting of the lab's load. */
+function backoffLimit(eventLog: EventLog, first: Attempt, retry: number): number {
+  const { clientSettings, planned } = detailOf(
+    loadsIn(eventLog).findLast(({ at }) => at <= first.from),
+    "load",
+  );
+  const client = planned ? undefined : clientIn(clientSettings);
+  return client === undefined || isSimulated(eventLog) ? Infinity : longestBackoffMs(client, retry);
+}
+
+/** The wait that the client chose, and the time by which the lab overran it. */
+function backoffBefore(eventLog: EventLog, attempts: readonly Attempt[], index: number): Path {
+  const [{ node, from: to, lateMs }, from] = [attempts[index]!, attempts[index - 1]?.to];
+  if (from === undefined) return [];
+  const cursor = new Cursor(from, to);
+  const chosenMs = lateMs === undefined ? backoffLimit(eventLog, attempts[0]!, index) : to - from - lateMs;
+  cursor.add(to - from - chosenMs > timerMs ? chosenMs : Infinity, { kind: "backoff", node });
+  cursor.fill(to, labDelaysAt(eventLog, node, { from, to }), () => ({ kind: "late-lab", node }));
+  return [{ node, events: [], spans: cursor.spans }];
+}
 
 function partsOf(eventLog: EventLog, { events, spans }: Hop, { note }: Attempt, start: number): TimePart[] {
   const ids = (events.length > 0 ? events : [note ?? []].flat()).map(({ id }) => id);

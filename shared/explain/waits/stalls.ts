@@ -9,12 +9,14 @@ import type { EventLog } from "../../trace/event-log.ts";
 import { bands } from "../../trace/faults/bands.ts";
 import { lastingList } from "../../trace/outside.ts";
 import type { TimeSpan } from "../../trace/search/subject.ts";
+import { lateSpansOf } from "../../trace/standstills.ts";
 import { diskFaultAt, eventOf } from "../causes/acts.ts";
-import { epsilonMs, type Reason, type Span } from "./spans.ts";
+import { clipped, epsilonMs, type Reason, type Span } from "./spans.ts";
 
 const additionsIn = lastingList((event) => isLab(event, "node-added"));
 const modesIn = lastingList((event) => isLab(event, "hand-mode"));
 const standstillsIn = lastingList((event) => isLab(event, "stood-still"));
+const latenessIn = lastingList((event) => isLab(event, "ran-late"));
 
 /** Whether the nodes have recorded their delays. Otherwise, time without a reason says nothing about a node. */
 export const isTimed = (eventLog: EventLog): boolean =>
@@ -56,6 +58,14 @@ const standstillsAt = (eventLog: EventLog, node: string): Span[] =>
     const { from = 0, to = 0 } = detailOf(fault, "stood-still");
     return { kind: "stalled-lab", node, fault, from, to };
   });
+
+/** The parts of a time in which a client of this node was held up by the lab. The nodes themselves went on. */
+export function labDelaysAt(eventLog: EventLog, node: string, { from, to }: TimeSpan): Span[] {
+  const late = latenessIn(eventLog)
+    .filter(({ at }) => at >= from)
+    .flatMap((fault) => lateSpansOf(fault).map((span): Span => ({ kind: "late-lab", node, fault, ...span })));
+  return clipped([...standstillsAt(eventLog, node), ...late], from, to);
+}
 
 /** The wait for the disk that an event has recorded: after a send or a reply, and before an arrival. */
 export function diskWaitOf(eventLog: EventLog, event: RecordedEvent): Span[] {

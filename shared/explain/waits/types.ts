@@ -20,6 +20,8 @@ export type PartKind =
   | "held"
   /** The lab itself stood still. */
   | "stalled-lab"
+  /** The lab was busy or got no CPU time, so its client sent a request or read a response late. */
+  | "late-lab"
   /** A node waited for one of its timers, such as that of the next heartbeat. */
   | "timer"
   /** In a joined cluster, whose clocks differ: from a message until its response, by the sender's clock. */

@@ -46,6 +46,8 @@ export function labelOf(
       return "waiting for a leader";
     case "stalled-lab":
       return "the lab stood still";
+    case "late-lab":
+      return "the lab ran late";
     case "backoff":
     case "other":
       return kind;
@@ -64,6 +66,7 @@ const places: Readonly<Record<PartKind, string>> = {
   "slow-motion": "in slow motion",
   held: "while messages were held",
   "stalled-lab": "while the lab stood still",
+  "late-lab": "while the lab ran late",
   timer: "waiting for a timer",
   "round-trip": "in round trips to other nodes",
   other: "that the recording cannot attribute",
@@ -122,5 +125,6 @@ export function describeDelays(all: readonly Delay[]): string {
   if (kind === "pause") return `${who} ${isOne ? "was" : "were"} paused, which cost ${time}`;
   if (kind === "queue") return `the request waited ${time} in the queue of ${who}`;
   if (kind === "stalled-lab") return `the lab stood still for ${time}`;
+  if (kind === "late-lab") return `the lab ran late, which cost ${time}`;
   return `${listed(namesOf([...nodes, ...peers]), "or")} was slow by ${time} for an unknown reason, such as a busy machine`;
 }

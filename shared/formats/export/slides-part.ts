@@ -33,7 +33,7 @@ type Extent = (typeof extents)[number];
 
 /** They sum up all keys, and no picture needs them unless it draws them. */
 const summaries: ReadonlySet<string> = new Set(["checked", "workload-failed", "property-broken"]);
-const outputs: ReadonlySet<string> = new Set(["log", "print", "misbehaved", "client-times"]);
+const outputs: ReadonlySet<string> = new Set(["log", "print", "misbehaved", "client-times", "ran-late"]);
 /** A shortened label has at least this many characters of its text. */
 const beginningMin = 6;
 

@@ -80,6 +80,7 @@ export class HandEvents {
       if (served !== undefined && this.#loadRequests.has(served)) return false;
       return (
         name !== "effect" &&
+        name !== "ran-late" &&
         (this.keepsLoad || (name !== "request-ended" && name !== "client-times")) &&
         (this.keepsLoad || detailOf(event, "request-failed").load !== true)
       );

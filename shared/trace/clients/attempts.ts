@@ -16,6 +16,8 @@ export interface RecordedAttempt extends TimeSpan {
   readonly isAbandoned: boolean;
   /** It is a write that has not succeeded, and may take effect all the same. */
   readonly isUnknown: boolean;
+  /** How long after the end of its backoff it was sent. Absent if it was on time, and in older recordings. */
+  readonly lateMs?: number;
 }
 
 export const beginningOf = (event: RecordedEvent): TimeMs =>
@@ -25,15 +27,18 @@ export const beginningOf = (event: RecordedEvent): TimeMs =>
 export function attemptsOf(event: RecordedEvent): RecordedAttempt[] {
   const { id = "", attempts = [] } = detailOf(event, "client-request");
   const beganAt = beginningOf(event);
-  return attempts.map(({ node = "a node", afterMs = 0, ms = 0, error, abandoned, unknown }, index) => ({
-    id: attemptId(id, index + 1),
-    node,
-    from: beganAt + afterMs,
-    to: beganAt + afterMs + ms,
-    error,
-    isAbandoned: abandoned === true,
-    isUnknown: unknown === true,
-  }));
+  return attempts.map(
+    ({ node = "a node", afterMs = 0, ms = 0, error, abandoned, unknown, lateMs }, index) => ({
+      id: attemptId(id, index + 1),
+      node,
+      from: beganAt + afterMs,
+      to: beganAt + afterMs + ms,
+      error,
+      isAbandoned: abandoned === true,
+      isUnknown: unknown === true,
+      ...(lateMs !== undefined && { lateMs }),
+    }),
+  );
 }
 
 const abandonedIn = oncePer((eventLog: EventLog) => {

@@ -27,7 +27,7 @@ export const leftAt = (event: RecordedEvent): number => event.at + (fieldOf(even
 /** Whether the event only adds a client's view to a request. Earlier releases did not record these, so no verdict depends on them. */
 export const isClientNote = (event: RecordedEvent): boolean =>
   event.op === "lab" &&
-  (isLab(event, "request-ended", "client-times", "client-request") ||
+  (isLab(event, "request-ended", "client-times", "client-request", "ran-late") ||
     detailOf(event, "request-failed").call !== undefined);
 
 /** Whether the lab says in this event that a request has failed for its client. */

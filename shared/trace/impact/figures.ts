@@ -48,7 +48,14 @@ type ClusterFact =
   | { readonly kind: "election"; readonly at: TimeMs }
   | { readonly kind: "queue"; readonly at: TimeMs; readonly length: number };
 
-export type Fact = ClientOutcome | AnomalyFact | ClusterFact;
+/** The lab itself ran late from `at` on. */
+interface LateFact {
+  readonly kind: "late";
+  readonly at: TimeMs;
+  readonly to: TimeMs;
+}
+
+export type Fact = ClientOutcome | AnomalyFact | ClusterFact | LateFact;
 
 export const isOutcome = (fact: Fact): fact is ClientOutcome => fact.kind === "read" || fact.kind === "write";
 

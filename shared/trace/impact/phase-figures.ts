@@ -33,6 +33,8 @@ export interface PhaseTally extends LateCount, Pick<Figures, "requests" | "faile
   readonly attempts?: number;
   /** Requests were still failing at its end. */
   readonly isFailing: boolean;
+  /** How long the lab itself ran late among its requests. Absent if that is too short to matter. */
+  readonly lateMs?: number;
 }
 
 export type NamedRequest = Pick<ClientOutcome, "at" | "endedAt" | "events">;
@@ -50,7 +52,8 @@ export interface PhasePart extends RequestCount, LateCount, P99Requests, Pick<Fi
   readonly nodes: readonly string[];
 }
 
-export interface PhaseFigures extends Figures, LateCount, P99Requests, Pick<PhaseTally, "isFailing"> {
+export interface PhaseFigures
+  extends Figures, LateCount, P99Requests, Pick<PhaseTally, "isFailing" | "lateMs"> {
   /** The longest request queue of any node. Null without a capacity. */
   readonly queue: number | null;
   /** The terms for which a member of a Raft group has asked for votes. */
@@ -64,6 +67,20 @@ export interface PhaseFigures extends Figures, LateCount, P99Requests, Pick<Phas
 const lateCountOf = (outcomes: readonly ClientOutcome[], { to }: TimeSpan): LateCount => ({
   failedLater: outcomes.reduce((sum, { isOk, endedAt }) => sum + Number(!isOk && endedAt >= to), 0),
 });
+
+const lateMsMin = 500;
+
+/** Only the time from the first request to the last outcome counts, and not the start of the nodes before it. */
+function latenessOf(facts: readonly Fact[], outcomes: readonly ClientOutcome[]): Pick<PhaseTally, "lateMs"> {
+  const late = facts.filter((fact) => fact.kind === "late");
+  if (late.length === 0 || outcomes.length === 0) return {};
+  const [from, to] = [outcomes[0]!.at, outcomes.reduce((last, { endedAt }) => Math.max(last, endedAt), 0)];
+  const ms = late.reduce(
+    (sum, each) => sum + Math.max(0, Math.min(to, each.to) - Math.max(from, each.at)),
+    0,
+  );
+  return ms < lateMsMin ? {} : { lateMs: Math.round(ms) };
+}
 
 /** `facts` are those of the span, in the order of time. */
 export function tallyOf(facts: readonly Fact[], { to }: TimeSpan): PhaseTally {
@@ -81,6 +98,7 @@ export function tallyOf(facts: readonly Fact[], { to }: TimeSpan): PhaseTally {
     ...(failures !== null && { failures }),
     isFailing: failures?.persists === true,
     witness: weakestWitness(outcomes),
+    ...latenessOf(facts, outcomes),
   };
 }
 
@@ -131,7 +149,7 @@ function withP99Requests<Latencies extends Pick<Figures, "reads" | "writes">>(
 export function phaseFiguresOf(
   facts: readonly Fact[],
   span: TimeSpan,
-  { failedLater, isFailing }: PhaseTally,
+  { failedLater, isFailing, lateMs }: PhaseTally,
   layout: Layout,
 ): PhaseFigures {
   const outcomes = facts.filter(isOutcome);
@@ -150,6 +168,7 @@ export function phaseFiguresOf(
     ...withP99Requests(figuresOf(facts, span), outcomes),
     failedLater,
     isFailing,
+    ...(lateMs !== undefined && { lateMs }),
     queue: layout.isLimited ? longest : null,
     elections: facts.filter(({ kind }) => kind === "election").length,
     findsStaleReads: layout.findsStaleReads,

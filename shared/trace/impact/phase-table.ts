@@ -101,6 +101,8 @@ function p99Cell(counted: Counted, kind: "reads" | "writes"): PhaseCell {
   return { ...plain(describeMs(counted[kind]?.p99Ms)), ...(request && { request }) };
 }
 
+const ranLate = ({ lateMs }: PhaseFigures): boolean => lateMs !== undefined;
+
 /** Most rows appear only if a phase has something to say in them. */
 function rowsOf(phases: readonly Phase[]): PhaseRow[] {
   const all = partsIn(phases);
@@ -127,6 +129,10 @@ function rowsOf(phases: readonly Phase[]): PhaseRow[] {
   const recoveries = phases.map(recoveryCell);
   return [
     unfolding("failed", failedCell),
+    some(ranLate) &&
+      row("the lab ran late", ({ lateMs }) =>
+        lateMs === undefined ? blank : { text: `for ${describeMs(lateMs)}`, isBad: true },
+      ),
     recoveries.some(({ text }) => text !== "") && { label: "recovery", cells: recoveries, parts: [] },
     some(({ failedLater }) => failedLater > 0) &&
       row(failedLaterLabel, ({ failedLater }, { to }) =>
@@ -163,6 +169,8 @@ function notesOf(phases: readonly Phase[]): string[] {
   const measured = phases.flatMap(({ figures }) => figures ?? []);
   const unseen = describeUnseen(measured, [...new Set(phases.flatMap(({ unavailable }) => unavailable))]);
   return [
+    measured.some(ranLate) &&
+      "While the lab ran late, as on a busy machine, its clients sent and read late. Failures and latencies of that phase may not be the cluster's.",
     measured.some(hasRetries) && retriesNote,
     ranInSlowMotion(phases) && `Some requests ran in slow motion. ${slowMotionCaveat}`,
     measured.length < phases.length &&

@@ -5,6 +5,7 @@
 import type { TimeMs } from "../../ids.ts";
 import { capitalised, counted, withCommas } from "../../text/phrases.ts";
 import { justBefore } from "../search/subject.ts";
+import { describeLateness } from "../standstills.ts";
 import type { PhaseTally } from "./phase-figures.ts";
 import { describeRecovery, hasOwnFailures, type JudgedPhase } from "./phases.ts";
 import { describePercent, describeUnseen, percentFrom } from "./table.ts";
@@ -77,6 +78,7 @@ function impactOf({ during, after, isLast, isFault, faults = 1 }: Course): RowIm
   const clauses = [
     (isAlreadyFailing ? "the cluster was already failing before this fault: " : "") +
       describeFailures(during, tally),
+    ...(tally.lateMs === undefined ? [] : [`${describeLateness(tally.lateMs)} in it`]),
     ...(isShared ? [`this count is for ${faults} faults together`] : []),
     ...(isTold
       ? [describeRecovery(after!.phase, isFault ? "the fault ended" : "the next change", isLast)!]
@@ -85,7 +87,11 @@ function impactOf({ during, after, isLast, isFault, faults = 1 }: Course): RowIm
   // They failed only after the next change, so either change may have caused that.
   const isOpen = !isCostly && tally.failed > 0;
   const share = isOpen ? `${withCommas(tally.failed)} failed later` : figureOf(tally, after === during);
-  const figure = isShared ? `${share!} (${faults} faults)` : share;
+  const remarks = [
+    isShared && `${faults} faults`,
+    tally.failed > 0 && tally.lateMs !== undefined && "lab late",
+  ].filter(Boolean);
+  const figure = remarks.length > 0 ? `${share!} (${remarks.join(", ")})` : share;
   const isUnexplained = isAlreadyFailing && !during.followsFault;
   return {
     figure: isUnexplained ? "already failing" : isDown ? "not recovered" : figure,

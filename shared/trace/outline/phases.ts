@@ -6,6 +6,7 @@ import type { Fact } from "../impact/figures.ts";
 import { type PhaseFigures, phaseFiguresOf, type PhaseTally, tallyOf } from "../impact/phase-figures.ts";
 import { type JudgedPhase, judgePhases, type Phase, type PhaseStart } from "../impact/phases.ts";
 import type { TimeSpan } from "../search/subject.ts";
+import { lateSpansOf } from "../standstills.ts";
 import type { Changes } from "./changes.ts";
 import type { Facts } from "./facts.ts";
 import type { Journal, Table } from "./journal.ts";
@@ -54,6 +55,8 @@ export class Phases {
   take(event: RecordedEvent): void {
     if (event.op !== "lab") return;
     this.#changes.take(event);
+    for (const { from, to } of lateSpansOf(event))
+      this.#facts.put(`late-${from}`, { kind: "late", at: from, to });
     if (!isLab(event, "disconnected", "gap")) return;
     const node = fieldOf(event, "node") ?? "";
     if (isLab(event, "disconnected")) this.#unheardSince.set(node, event.at);

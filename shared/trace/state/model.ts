@@ -54,7 +54,8 @@ class Folding {
   #interval = intervalMin;
   /** The end of a live history, folded in place; null when folding must start from a checkpoint again. */
   #tip: Checkpoint | null = null;
-  #last: { version: number; at: TimeMs | null; more: readonly RecordedEvent[]; model: SessionModel } | null = null;
+  #last: { version: number; at: TimeMs | null; more: readonly RecordedEvent[]; model: SessionModel } | null =
+    null;
 
   constructor(eventLog: EventLog) {
     this.#eventLog = eventLog;
@@ -67,7 +68,8 @@ class Folding {
 
   modelAt(at: TimeMs | null, more: readonly RecordedEvent[] = none): SessionModel {
     const eventLog = this.#eventLog;
-    if (this.#last?.version === eventLog.version && this.#last.at === at && this.#last.more === more) return this.#last.model;
+    if (this.#last?.version === eventLog.version && this.#last.at === at && this.#last.more === more)
+      return this.#last.model;
     this.#following.catchUp();
     this.#takeKeyframes();
     this.#advance(this.#order.length - unsettled);

@@ -3,14 +3,14 @@ import { describeCheck } from "./check.ts";
 import { faultSentence } from "../../faults/table.ts";
 import { capacityIn, describeCapacity } from "../../overload/capacity.ts";
 import { listed } from "../../text/listed.ts";
-import { plural } from "../../text/phrases.ts";
+import { capitalised, plural } from "../../text/phrases.ts";
 import { number, text } from "../../events/detail.ts";
 import type { Detail, RecordedEvent } from "../../events/event.ts";
 import { type DetailOf, fieldOf, typed } from "../../events/typed.ts";
 import { bytesText } from "../../text/size.ts";
 import { duration } from "../../text/time.ts";
 import { keyOutcome, sentTitle } from "../keys/requests.ts";
-import { describeStandstills } from "../standstills.ts";
+import { describeLateness, describeStandstills, lateSpansOf } from "../standstills.ts";
 import { shownMessageWord } from "../../text/shown-words.ts";
 
 /** `isSimulated`: the nodes are not processes. */
@@ -37,6 +37,8 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return `The faults of ${node} ended by themselves, because it lost contact with the lab.`;
     case "stood-still":
       return `${describeStandstills([{ ms: detail.ms ?? 0 }])}.`;
+    case "ran-late":
+      return `${capitalised(describeLateness(lateSpansOf(event).reduce((sum, { from, to }) => sum + to - from, 0)))}.`;
     case "property-broken":
       return `A property is broken: ${detail.text ?? "the recording does not say which."}`;
     case "property-held":

@@ -7,13 +7,14 @@ import { EventLog } from "../../../shared/trace/event-log.ts";
 import { standingFaults } from "../../../shared/trace/faults/in-force.ts";
 import { faultLabel } from "../../../shared/trace/faults/labels.ts";
 import { modelAt, type SessionModel } from "../../../shared/trace/state/model.ts";
+import { eventually } from "../../main/lab/running-lab.ts";
 import { RunningSimulatedLab } from "../../main/lab/simulated-lab.ts";
 
 const steps: readonly (readonly [CommandName, object])[] = [
   ["node.kill", { node: "node-2" }],
   ["node.pause", { node: "node-3" }],
   ["partition.make", { kind: "isolate", node: "node-1" }],
-  ["links.set", { from: "node-4", to: "node-3", settings: { loss: 0.5 } }],
+  ["links.set", { links: [{ from: "node-4", to: "node-3" }], settings: { loss: 0.5 } }],
   ["load.set", { running: true, opsPerSecond: 3 }],
   ["node.resume", { node: "node-3" }],
   ["partition.make", { kind: "isolate", node: "node-4" }],
@@ -36,16 +37,23 @@ it("has the processes, faults and load of the lab's state, however many events a
   const logs = [EventLog.of(await running.recorded())];
   for (const [command, params] of steps) {
     await running.call(command, params as never);
-    const [lab, whole] = [await running.call("lab.state", {}), EventLog.of(await running.recorded())];
+    const lab = await running.call("lab.state", {});
     const stateWith = (eventLog: EventLog): LabStore => ({
       ...labStore.getInitialState(),
       ...{ lab, eventLog, session: lab.session.id },
     });
-    expect(modelIn(stateWith(whole), null)).toBe(modelAt(whole, null));
+    // Once the events have arrived, nothing is added to them.
+    let whole = logs[0]!;
+    await eventually(async () => {
+      whole = EventLog.of(await running.recorded());
+      expect(modelIn(stateWith(whole), null) === modelAt(whole, null), command).toBe(true);
+    });
     for (const eventLog of logs) {
       const state = stateWith(eventLog);
       expect(situation(modelIn(state, null)), command).toEqual(situation(modelAt(whole, null)));
-      expect(faultsIn(state, null).map(faultLabel), command).toEqual(standingFaults(whole, null).map(faultLabel));
+      expect(faultsIn(state, null).map(faultLabel), command).toEqual(
+        standingFaults(whole, null).map(faultLabel),
+      );
       expect(faultsIn(state, null)).toBe(faultsIn(state, null));
       // The past is that of the events.
       expect(modelIn(state, eventLog.last)).toBe(modelAt(eventLog, eventLog.last));

@@ -27,7 +27,9 @@ export interface Thinned {
 /** `events` are in the order of time. */
 export function withoutRepeats(eventLog: EventLog, events: readonly RecordedEvent[]): Thinned {
   const roundOf = roundsOf(eventLog, events);
-  const acts = eventLog.lab.filter(({ name }) => !["effect", "client-times", "step", "note"].includes(name));
+  const acts = eventLog.lab.filter(
+    ({ name }) => !["effect", "client-times", "ran-late", "step", "note"].includes(name),
+  );
   const series = Map.groupBy(
     [...new Set(roundOf.values())].filter((round): round is Round => round?.isIdle === true),
     ({ timer, period, sent }) =>

@@ -22,6 +22,7 @@ const ofLab: { readonly [Name in keyof LabEventDetails]: Detail } = {
   disconnected: { node: "A" },
   gap: { node: "A", events: 3 },
   "lease-ended": { node: "A" },
+  "ran-late": { spans: [{ from: 1_000, to: 1_400 }] },
   "stood-still": { from: 1_000, to: 16_000, ms: 15_000 },
   kill: { node: "A" },
   pause: { node: "A" },
