@@ -2531,7 +2531,8 @@ export type SettingKind = "capacity" | "client" | "leader" | "load" | "membershi
 
 export type ChangeKind = "fault" | "fault-end" | "load-stop" | "capacity-off" | SettingKind;
 
-export interface PhaseFigures extends Figures, LateCount, P99Requests, Pick<PhaseTally, "isFailing"> {
+export interface PhaseFigures
+  extends Figures, LateCount, P99Requests, Pick<PhaseTally, "isFailing" | "lateMs"> {
   /** The longest request queue of any node. Null without a capacity. */
   readonly queue: number | null;
   /** The terms for which a member of a Raft group has asked for votes. */
@@ -2580,6 +2581,8 @@ export interface PhaseTally extends LateCount, Pick<Figures, "requests" | "faile
   readonly attempts?: number;
   /** Requests were still failing at its end. */
   readonly isFailing: boolean;
+  /** How long the lab itself ran late among its requests. Absent if that is too short to matter. */
+  readonly lateMs?: number;
 }
 
 /** The requests that were sent to a zone, to a side of the faults in force, or to a node. */

@@ -163,8 +163,6 @@ export interface LabStore extends Prefs {
   /** "shown": a deck covers all places. "wanted": it will, if the recording that is being opened has slides. */
   readonly slides: "off" | "wanted" | "shown";
 
-  /** Skips the events that have not arrived yet, and shows the present. */
-  readonly skipToNow: () => void;
   /**
    * Reads the events between two moments, if the page does not hold them and they fit into its memory. The cursor then
    * moves to this part of the session, unless it is there already. Returns true while such a part is on its way.
@@ -332,7 +330,6 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   lecture: "off",
   slides: "wanted",
 
-  skipToNow: () => undefined,
   lookAt: () => false,
   prepareFor: () => null,
   openRecorded: (session) =>
