@@ -29,16 +29,17 @@ export function asOfText(state: LabStore): string | null {
 const lacks = (state: LabStore, { id, events }: SessionInfo): boolean =>
   liveLab(state)?.session.id === id && (state.eventLog.all.at(-1)?.id ?? 0) < events;
 
+function judge(reported: SessionInfo): void {
+  const isLagging = lacks(labStore.getState(), reported);
+  if (isLagging !== labStore.getState().isLagging) labStore.setState({ isLagging });
+}
+
 /**
  * Keeps `isLagging` up to date, until the returned function is called. Each state of the lab says how many events are
  * recorded. The window lags if it still lacks some of them {@link lagMs} later, so a quiet cluster never does.
  */
 export function watchLag(): () => void {
   const timers = new Set<ReturnType<typeof setTimeout>>();
-  const judge = (reported: SessionInfo): void => {
-    const isLagging = lacks(labStore.getState(), reported);
-    if (isLagging !== labStore.getState().isLagging) labStore.setState({ isLagging });
-  };
   const unsubscribe = labStore.subscribe((state, before) => {
     const { lab, isLagging } = state;
     if (lab === null) return;

@@ -37,7 +37,7 @@ export interface PhaseRow {
 }
 
 export interface PhaseColumn extends Pick<Phase, "name" | "from" | "to" | "faults"> {
-  /** "from 20 s, for 13 s". */
+  /** "from 20 s, for 13 s", or "from 20 s, lab late". */
   readonly when: string;
 }
 
@@ -185,7 +185,8 @@ function notesOf(phases: readonly Phase[]): string[] {
 export function phaseTable(phases: readonly Phase[]): PhaseTable {
   const columns = phases.map((phase) => {
     const { name, from, to, faults } = phase;
-    return { name, from, to, faults, when: describeWhen(phase) };
+    const isLate = phase.figures !== null && ranLate(phase.figures);
+    return { name, from, to, faults, when: describeWhen(phase) + (isLate ? ", lab late" : "") };
   });
   if (phases.some(({ figures }) => figures?.witness === "part"))
     return { columns, rows: [], notes: caveats.part };

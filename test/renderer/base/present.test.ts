@@ -36,11 +36,11 @@ it("has the processes, faults and load of the lab's state, however many events a
   onTestFinished(() => running.close());
   const logs = [EventLog.of(await running.recorded())];
   for (const [command, params] of steps) {
-    await running.call(command, params as never);
+    await running.call(command, params);
     const lab = await running.call("lab.state", {});
     const stateWith = (eventLog: EventLog): LabStore => ({
       ...labStore.getInitialState(),
-      ...{ lab, eventLog, session: lab.session.id },
+      lab, eventLog, session: lab.session.id,
     });
     // Once the events have arrived, nothing is added to them.
     let whole = logs[0]!;

@@ -18,18 +18,19 @@ const { eventLog: simulated } = playedSource({
   cluster: { nodes: ["A", "B", "C"] },
   load: { rate: 10, for: "4s", client: { timeout: "1s", retries: 3, backoff: "50ms" } },
   steps: [{ at: "2s", do: { capacity: { rate: 100 } } }],
-} as never);
+});
 const note = simulated.lab.find(({ name }) => name === "client-request")!;
 const [attempt] = attemptsOf(note);
 const { from, to, node } = attempt!;
 
 const ofLab = (name: string, at: number, detail: object) => ({ ...note, name, at, detail }) as RecordedEvent;
 
+  const asReal = (event: RecordedEvent) =>
+    event.name === "node-added" ? { ...event, detail: { ...event.detail, address: "127.0.0.1:1" } } : event;
+
 /** The first request gets this record, and the lab these further events. */
 function rewritten(record: Pick<RequestRecord, "ms" | "attempts">, ...more: RecordedEvent[]) {
   const changed = ofLab(note.name, from + record.ms, { ...note.detail, ...record });
-  const asReal = (event: RecordedEvent) =>
-    event.name === "node-added" ? { ...event, detail: { ...event.detail, address: "127.0.0.1:1" } } : event;
   const events = [...simulated.all.map((event) => (event === note ? changed : asReal(event))), ...more];
   const { eventLog, causality } = recorded(events.toSorted((a, b) => a.at - b.at));
   const [inquiry, asked] = [
@@ -98,5 +99,6 @@ it("blames the lab for a response that it did not read, and marks only that phas
       .cells.slice(0, 2)
       .map(({ text }) => text),
   ).toEqual(["for 1.2 s", ""]);
+  expect(phaseTable(phasesIn(eventLog)).columns[0]!.when).toMatch(/, lab late$/);
   expect(rowIn(simulated)).toBeUndefined();
 });
