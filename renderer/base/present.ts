@@ -45,8 +45,7 @@ function processActs(state: NodeState, recorded: ModelNodeStatus | undefined): A
   const { id: node, status, address, pid, life, clockStore } = state;
   // The lab's state has no word for these two ends, and the events none for a stop in progress.
   const isFiner = recorded === "leave failed" || recorded === "removed";
-  if (status === recorded || status === "stopping" || (isFiner && isDown(status)))
-    return [];
+  if (status === recorded || status === "stopping" || (isFiner && isDown(status))) return [];
   const act = (name: string, more: object = {}): Act => ({ name, detail: { node, ...more } });
   const acts = {
     starting: [act("restart")],

@@ -40,7 +40,9 @@ it("has the processes, faults and load of the lab's state, however many events a
     const lab = await running.call("lab.state", {});
     const stateWith = (eventLog: EventLog): LabStore => ({
       ...labStore.getInitialState(),
-      lab, eventLog, session: lab.session.id,
+      lab,
+      eventLog,
+      session: lab.session.id,
     });
     // Once the events have arrived, nothing is added to them.
     let whole = logs[0]!;

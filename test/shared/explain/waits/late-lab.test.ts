@@ -25,8 +25,8 @@ const { from, to, node } = attempt!;
 
 const ofLab = (name: string, at: number, detail: object) => ({ ...note, name, at, detail }) as RecordedEvent;
 
-  const asReal = (event: RecordedEvent) =>
-    event.name === "node-added" ? { ...event, detail: { ...event.detail, address: "127.0.0.1:1" } } : event;
+const asReal = (event: RecordedEvent) =>
+  event.name === "node-added" ? { ...event, detail: { ...event.detail, address: "127.0.0.1:1" } } : event;
 
 /** The first request gets this record, and the lab these further events. */
 function rewritten(record: Pick<RequestRecord, "ms" | "attempts">, ...more: RecordedEvent[]) {
