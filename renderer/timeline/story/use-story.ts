@@ -5,6 +5,8 @@
  * compared, so a change that the signature misses is only late.
  */
 import { useEffect, useEffectEvent, useMemo, useReducer, useRef } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { shallow } from "zustand/shallow";
 import { asKey, type TimeMs } from "../../../shared/ids.ts";
 import { styleOf } from "../../../shared/kinds/stories.ts";
 import type { Chosen } from "../../../shared/pictures/story/chosen.ts";
@@ -17,7 +19,9 @@ import type { Story } from "../../../shared/pictures/story/types.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { eventLogAt } from "../../../shared/trace/demonstration/past.ts";
 import { isRequest } from "../../../shared/trace/clients/requests.ts";
-import { eventsOfKey, holdingsOf } from "../../../shared/trace/search/subjects.ts";
+import { faultIntervals } from "../../../shared/trace/faults/intervals.ts";
+import type { Subject } from "../../../shared/trace/search/subject.ts";
+import { eventsOfKey, holdingsOf, isKeyComplete } from "../../../shared/trace/search/subjects.ts";
 import { listMoment, useWaiting } from "../../actions/waiting.ts";
 import { showsDemonstration } from "../../base/demonstration.ts";
 import { followedKeysOf, useSubject } from "../../base/subject.ts";
@@ -46,6 +50,8 @@ interface Built {
   readonly story: Story;
   readonly about: string;
   readonly isHurried: boolean;
+  /** How many of its keys lacked their earlier events. */
+  readonly incomplete: number;
 }
 
 /** The events that somebody points at. */
@@ -112,6 +118,9 @@ function isHurried({ marks, key, keys }: Story, state: LabStore): boolean {
   );
 }
 
+const countIncomplete = (eventLog: EventLog, story: Story, subject: Subject): number =>
+  drawnKeys(story, subject).filter(({ key }) => !isKeyComplete(eventLog, key)).length;
+
 function aboutOf(eventLog: EventLog, chosen: Chosen, isHeld: boolean): string {
   const pace = isHeld ? [`a new picture every ${heldMs / 1000} s`] : [];
   const { length } = chosen.followed ?? [];
@@ -134,11 +143,17 @@ export function useStory(
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const built = useRef<Built | null>(null);
   // The story depends on these. It reads them from the store when it is built.
-  useLab(({ eventLog }) => eventLog);
-  useLab(({ keyChoice }) => keyChoice);
-  useLab((state) => state.subject);
-  useLab((state) => state.following);
-  useLab((state) => `${askedOf(state).slice(0, 3).join()} ${state.marked.size} ${untilOf(state)}`);
+  const given = useLab(
+    useShallow((state) => [
+      state.eventLog,
+      state.keyChoice,
+      state.subject,
+      state.following,
+      `${askedOf(state).slice(0, 3).join()} ${state.marked.size} ${untilOf(state)}`,
+      // A fault is drawn at once, also in a picture that is held.
+      faultIntervals(state.eventLog),
+    ]),
+  );
 
   const build = useMemo(
     () =>
@@ -171,7 +186,8 @@ export function useStory(
         const story = isSame && isSameStory(before.story, fresh) ? before.story : fresh;
         const hurried = isHurried(story, state);
         const about = aboutOf(eventLog, chosen, hurried);
-        return { eventLog, signature, isChecked, story, isHurried: hurried, about };
+        const incomplete = countIncomplete(eventLog, story, subject);
+        return { eventLog, signature, isChecked, story, isHurried: hurried, incomplete, about };
       },
     [subject, trace, pointed, around, matches, hidesOwn, waiting, clocks, eventClock],
   );
@@ -211,16 +227,16 @@ export function useStory(
     };
   }, []);
 
-  // Each change of the outline renders this again. Under an enlarged view, that does not end the hold of a picture.
-  const isUnseen = useLab(
-    ({ enlarged, following, selection }) => enlarged === "view" && following && selection === null,
-  );
-  const builtBy = useRef(build);
+  // Each change of the outline renders this again. That does not end the hold of a picture.
+  const builtFrom = useRef({ build, given });
   /* oxlint-disable react/refs */
-  const held =
-    isUnseen && builtBy.current === build && built.current?.isHurried === true ? built.current : null;
-  const shown = (built.current = held ?? build());
-  builtBy.current = build;
+  const last = built.current;
+  const isHeld =
+    last?.isHurried === true &&
+    shallow(builtFrom.current, { build, given }) &&
+    last.incomplete === countIncomplete(last.eventLog, last.story, subject);
+  const shown = (built.current = isHeld ? last : build());
+  builtFrom.current = { build, given };
   /* oxlint-enable react/refs */
   useKeyPast(drawnKeys(shown.story, subject).map(({ key }) => key));
   return shown;

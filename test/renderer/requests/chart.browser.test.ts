@@ -99,10 +99,9 @@ it("gets the main area when a load starts, and shares it with stories until a vi
   expect(real.complaints).toEqual([]);
 });
 
-it("does not draw the covered timeline of a busy key at each change of the outline", async () => {
+it("does not draw the timeline of a busy key at each change of the outline", async () => {
   const { page, running } = real;
   await viewTab(page, "Requests").click();
-  await real.enlarge("chart");
   const writes: Promise<unknown>[] = [];
   const writer = setInterval(
     () => writes.push(running.call("data.put", { node: "node-1", key: "hot", value: "v" })),
