@@ -9,7 +9,7 @@ import { isGoingOn, type LabStore, labStore, useLab } from "../base/store.ts";
 
 const pauseMs = { least: 500, most: 3_000 };
 /** The pause is so many times as long as the summing took. */
-const restFactor = 20;
+const restFactor = 40;
 
 interface Summed {
   /** Undefined until it is known, and null for a session without events. */

@@ -99,82 +99,120 @@ export interface Figures extends RequestCount {
 export const percentile = (sorted: Float64Array, share: number): number =>
   sorted[Math.ceil(sorted.length * share) - 1]!;
 
-function percentilesOf(outcomes: readonly ClientOutcome[]): Percentiles | null {
-  if (outcomes.length === 0) return null;
-  const sorted = new Float64Array(outcomes.map(({ at, endedAt }) => endedAt - at)).sort();
+function percentilesOf(outcomes: readonly ClientOutcome[], kind: ClientOutcome["kind"]): Percentiles | null {
+  const latencies = new Float64Array(outcomes.length);
+  let count = 0;
+  for (const each of outcomes)
+    if (each.isOk && each.kind === kind) latencies[count++] = each.endedAt - each.at;
+  if (count === 0) return null;
+  const sorted = latencies.subarray(0, count).sort();
   return { medianMs: percentile(sorted, 0.5), p99Ms: percentile(sorted, 0.99) };
 }
 
 export const latenciesOf = (outcomes: readonly ClientOutcome[]): Pick<Figures, "reads" | "writes"> => ({
-  reads: percentilesOf(outcomes.filter(({ isOk, kind }) => isOk && kind === "read")),
-  writes: percentilesOf(outcomes.filter(({ isOk, kind }) => isOk && kind === "write")),
+  reads: percentilesOf(outcomes, "read"),
+  writes: percentilesOf(outcomes, "write"),
 });
 
 export const weakestWitness = (outcomes: readonly ClientOutcome[]): Witness =>
   outcomes.find(({ witness }) => witness !== "client")?.witness ?? "client";
 
-const latest = (times: readonly TimeMs[]): TimeMs => times.reduce((a, b) => Math.max(a, b));
+/** Two failures are parts of one stall, unless no request was pending for longer than this between them. */
+const idleMs = 2_000;
 
-function longestGapMs(outcomes: readonly ClientOutcome[], to: TimeMs): number {
-  const end = Math.min(to, latest(outcomes.map(({ endedAt }) => endedAt)));
-  const successes = outcomes
-    .filter(({ isOk, endedAt }) => isOk && endedAt < end)
-    .map(({ endedAt }) => endedAt);
-  let previous = outcomes.reduce((first, { at }) => Math.min(first, at), end);
-  let longest = 0;
-  for (const at of new Float64Array([...successes, end]).sort()) {
-    longest = Math.max(longest, at - previous);
-    previous = at;
+/**
+ * The longest time without a success within each busy period. `outcomes` are in the order of their beginning, and `isIdle`
+ * says whether a new period begins with `next`. Such periods do not overlap, so one sorted list has the successes of all.
+ */
+function longestWaitMs(
+  outcomes: readonly ClientOutcome[],
+  successes: Float64Array,
+  to: TimeMs,
+  isIdle: (last: ClientOutcome, next: ClientOutcome) => boolean,
+): number {
+  let [longest, place, previous, last] = [0, 0, outcomes[0]!.at, outcomes[0]!];
+  for (let index = 1; index <= outcomes.length; index++) {
+    const next = outcomes[index];
+    if (next === undefined || isIdle(last, next)) {
+      const end = Math.min(to, last.endedAt);
+      for (; place < successes.length && successes[place]! <= end; place++) {
+        longest = Math.max(longest, successes[place]! - previous);
+        previous = successes[place]!;
+      }
+      longest = Math.max(longest, end - previous);
+      previous = next?.at ?? end;
+    }
+    if (next !== undefined && next.endedAt >= last.endedAt) last = next;
   }
   return longest;
 }
 
-/** Two failures are parts of one stall, unless no request was pending for longer than this between them. */
-const idleMs = 2_000;
-
-function longestStallMs(outcomes: readonly ClientOutcome[], to: TimeMs): number {
-  const busy: ClientOutcome[][] = [];
-  let last: ClientOutcome | undefined;
-  for (const outcome of outcomes.toSorted((a, b) => a.at - b.at)) {
-    if (last === undefined || outcome.at > last.endedAt + (last.isOk || outcome.isOk ? 0 : idleMs))
-      busy.push([]);
-    busy.at(-1)!.push(outcome);
-    if (last === undefined || outcome.endedAt >= last.endedAt) last = outcome;
-  }
-  return busy.reduce((longest, group) => Math.max(longest, longestGapMs(group, to)), 0);
+function waitsOf(
+  outcomes: readonly ClientOutcome[],
+  to: TimeMs,
+): Pick<Figures, "longestGapMs" | "longestStallMs"> {
+  if (outcomes.length === 0) return { longestGapMs: null, longestStallMs: null };
+  const ends = new Float64Array(outcomes.length);
+  let count = 0;
+  for (const { isOk, endedAt } of outcomes) if (isOk) ends[count++] = endedAt;
+  const successes = ends.subarray(0, count).sort();
+  const isIdle = (last: ClientOutcome, next: ClientOutcome): boolean =>
+    next.at > last.endedAt + (last.isOk || next.isOk ? 0 : idleMs);
+  return {
+    longestGapMs: longestWaitMs(outcomes, successes, to, () => false),
+    longestStallMs: longestWaitMs(outcomes, successes, to, isIdle),
+  };
 }
 
-export const countOf = (outcomes: readonly ClientOutcome[]): RequestCount => ({
-  requests: outcomes.length,
-  failed: outcomes.filter(({ isOk }) => !isOk).length,
-  unknown: outcomes.filter(({ isUnknown }) => isUnknown).length,
+const noRequests = (): { -readonly [Name in keyof RequestCount]: number } => ({
+  requests: 0,
+  failed: 0,
+  unknown: 0,
 });
 
-function grouped<Value>(
-  outcomes: readonly ClientOutcome[],
-  keyOf: (outcome: ClientOutcome) => string,
-  valueOf: (group: readonly ClientOutcome[]) => Value,
-): Record<string, Value> {
-  const groups = Map.groupBy(outcomes, keyOf);
-  return Object.fromEntries([...groups.keys()].sort().map((key) => [key, valueOf(groups.get(key)!)]));
+function addTo(count: ReturnType<typeof noRequests>, { isOk, isUnknown }: ClientOutcome): void {
+  count.requests += 1;
+  if (!isOk) count.failed += 1;
+  if (isUnknown) count.unknown += 1;
 }
 
-const countByNode = (outcomes: readonly ClientOutcome[]): Figures["byNode"] =>
-  grouped(outcomes, ({ node }) => node, countOf);
+export function countOf(outcomes: readonly ClientOutcome[]): RequestCount {
+  const count = noRequests();
+  for (const outcome of outcomes) addTo(count, outcome);
+  return count;
+}
+
+function countByNode(outcomes: readonly ClientOutcome[]): Figures["byNode"] {
+  const counts = new Map<string, ReturnType<typeof noRequests>>();
+  for (const outcome of outcomes) {
+    if (!counts.has(outcome.node)) counts.set(outcome.node, noRequests());
+    addTo(counts.get(outcome.node)!, outcome);
+  }
+  return Object.fromEntries([...counts.keys()].sort().map((node) => [node, counts.get(node)!]));
+}
+
+function countByState(outcomes: readonly ClientOutcome[]): Figures["byState"] {
+  const states = new Set<ProcessState>();
+  for (const { state = "running" } of outcomes) states.add(state);
+  const during = (wanted: ProcessState) => outcomes.filter(({ state = "running" }) => state === wanted);
+  return Object.fromEntries([...states].sort().map((state) => [state, countByNode(during(state))]));
+}
+
+/** Those of a live session are in this order already. */
+const inOrder = (outcomes: readonly ClientOutcome[]): readonly ClientOutcome[] =>
+  outcomes.every((each, index) => index === 0 || outcomes[index - 1]!.at <= each.at)
+    ? outcomes
+    : outcomes.toSorted((a, b) => a.at - b.at);
 
 /** The span includes `from` and excludes `to`. The facts may be in any order, and may lie outside it. */
 export function figuresOf(facts: readonly Fact[], { from, to }: TimeSpan): Figures {
   const within = facts.filter(({ at }) => from <= at && at < to);
   const outcomes = within.filter(isOutcome);
-  const lastFailed = outcomes
-    .filter(({ isOk }) => !isOk)
-    .sort((a, b) => a.at - b.at)
-    .at(-1);
-  const count = (wanted: AnomalyFact["kind"]) => within.filter(({ kind }) => kind === wanted).length;
-  const failures = failureCourseOf(
-    outcomes.toSorted((a, b) => a.at - b.at),
-    to,
-  );
+  const ordered = inOrder(outcomes);
+  const lastFailed = ordered.findLast(({ isOk }) => !isOk);
+  const others = within.filter((fact) => !isOutcome(fact));
+  const count = (wanted: AnomalyFact["kind"]) => others.filter(({ kind }) => kind === wanted).length;
+  const failures = failureCourseOf(ordered, to);
   return {
     ...countOf(outcomes),
     ...(outcomes.some(({ attempts }) => attempts !== undefined) && {
@@ -182,10 +220,9 @@ export function figuresOf(facts: readonly Fact[], { from, to }: TimeSpan): Figur
     }),
     ...(failures !== null && { failures }),
     byNode: countByNode(outcomes),
-    byState: grouped(outcomes, ({ state }) => state ?? "running", countByNode),
+    byState: countByState(outcomes),
     ...latenciesOf(outcomes),
-    longestGapMs: outcomes.length === 0 ? null : longestGapMs(outcomes, to),
-    longestStallMs: outcomes.length === 0 ? null : longestStallMs(outcomes, to),
+    ...waitsOf(ordered, to),
     lastFailedAt: lastFailed !== undefined && lastFailed.endedAt < to ? lastFailed.at : null,
     anomalies: { "stale read": count("stale read"), conflict: count("conflict"), loss: count("loss") },
     witness: weakestWitness(outcomes),

@@ -13,7 +13,7 @@ import type { DataRequest } from "../../../../shared/scenario/run.types.ts";
 import { scenarioSchema } from "../../../../shared/scenario/schema.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
-import { type Figures, figuresOf } from "../../../../shared/trace/impact/figures.ts";
+import { type ClientOutcome, type Figures, figuresOf } from "../../../../shared/trace/impact/figures.ts";
 import { phaseTable } from "../../../../shared/trace/impact/phase-table.ts";
 import { Causality } from "../../../../shared/trace/order/causality.ts";
 import { factsOf, outlineOf, phasesIn } from "../../../../shared/trace/outline/outline.ts";
@@ -384,4 +384,43 @@ it("does not name a last failure that the next fault may have met", () => {
   const facts = [100, 990].map((at) => ({ ...failure, at, endedAt: at + 30 }));
   const lastOf = (to: number) => figuresOf(facts, { from: 0, to }).lastFailedAt;
   expect([500, 1_000, 2_000].map(lastOf)).toEqual([100, null, 990]);
+});
+
+/** Counted by the millisecond. A wait ends with a success, and with a moment that `isCounted` refuses. */
+function longestWait(
+  outcomes: readonly ClientOutcome[],
+  to: number,
+  isCounted: (at: number) => boolean,
+): number {
+  let [longest, waited] = [0, 0];
+  const end = Math.min(to, Math.max(...outcomes.map(({ endedAt }) => endedAt)));
+  for (let at = Math.min(...outcomes.map((each) => each.at)); at < end; at++) {
+    if (outcomes.some(({ isOk, endedAt }) => isOk && endedAt === at)) waited = 0;
+    waited = isCounted(at) ? waited + 1 : 0;
+    longest = Math.max(longest, waited);
+  }
+  return longest;
+}
+
+it("finds the longest gap and the longest stall of requests in any order", () => {
+  for (let seed = 1; seed <= 300; seed++) {
+    const draw = drawFrom(seed);
+    // Even beginnings and odd ends, so that no two are at one time.
+    const outcomes = Array.from({ length: draw.between(1, 8) }, (): ClientOutcome => {
+      const [at, isOk] = [2 * draw.below(50), draw.chance(0.5)];
+      const endedAt = at + 1 + 2 * draw.below(15);
+      return { kind: "read", node: "A", at, endedAt, isOk, witness: "client", events: [] };
+    });
+    const isBusy = (now: number): boolean => {
+      const last = outcomes
+        .filter(({ at }) => at <= now)
+        .toSorted((a, b) => a.endedAt - b.endedAt || a.at - b.at);
+      const next = outcomes.filter(({ at }) => at > now).toSorted((a, b) => a.at - b.at);
+      return last.at(-1)!.endedAt > now || (!last.at(-1)!.isOk && next[0]?.isOk === false);
+    };
+    expect(figuresOf(outcomes, { from: 0, to: 100 }), `seed ${seed}`).toMatchObject({
+      longestGapMs: longestWait(outcomes, 100, () => true),
+      longestStallMs: longestWait(outcomes, 100, isBusy),
+    });
+  }
 });
