@@ -6,10 +6,14 @@ export const none: readonly never[] = [{}].slice(1) as never[];
 
 /**
  * Index of the first item for which `isBefore` is false. `isBefore` must be true up to some item, and false from there
- * on.
+ * on. The search begins at the index `from`.
  */
-export function lowerBound<Item>(items: readonly Item[], isBefore: (item: Item) => boolean): number {
-  let low = 0;
+export function lowerBound<Item>(
+  items: readonly Item[],
+  isBefore: (item: Item) => boolean,
+  from = 0,
+): number {
+  let low = from;
   let high = items.length;
   while (low < high) {
     const middle = (low + high) >>> 1;

@@ -57,7 +57,10 @@ export { lowerBound };
 export function insertSorted<Item>(items: Item[], item: Item, order: (a: Item, b: Item) => number): number {
   const last = items.at(-1);
   if (last === undefined || order(last, item) < 0) return items.push(item) - 1;
-  const index = lowerBound(items, (other) => order(other, item) < 0);
+  // A late item is seldom far from the end.
+  let reach = 2;
+  while (reach < items.length && order(items[items.length - reach]!, item) >= 0) reach *= 2;
+  const index = lowerBound(items, (other) => order(other, item) < 0, Math.max(0, items.length - reach));
   items.splice(index, 0, item);
   return index;
 }

@@ -12,9 +12,11 @@ const busyIntervalMs = 250;
 const isProbe = ({ op, type }: RecordedEvent): boolean =>
   op === "membership" && (type === "send" || type === "receive");
 
+export const isFlooded = ({ rates }: LabStore): boolean => rates.eventsPerSecond > followableRate;
+
 /** `sinceMs`: the time since the last update. A fault never waits, because the user is waiting for it. */
 export function waitMsOf(events: readonly RecordedEvent[], state: LabStore, sinceMs: number): number {
   if (!showsMembership(state) && events.every(isProbe)) return probesWaitMs;
-  if (state.rates.eventsPerSecond <= followableRate || events.some(changesFaults)) return 0;
+  if (!isFlooded(state) || events.some(changesFaults)) return 0;
   return Math.max(0, busyIntervalMs - sinceMs);
 }

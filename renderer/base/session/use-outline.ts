@@ -7,8 +7,9 @@ import { outlineOf } from "../../../shared/trace/outline/outline.ts";
 import { type OutlineUpdate, updated } from "../../../shared/trace/outline/revisions.ts";
 import { emptyOutline, type Outline } from "../../../shared/trace/outline/types.ts";
 import { isGoingOn, type LabStore, labStore } from "../store.ts";
+import { isFlooded } from "./batching.ts";
 
-const everyMs = { page: 250, lab: 500, retry: 3_000 };
+const everyMs = { page: 250, flooded: 500, lab: 500, retry: 3_000 };
 /** A past of more events than this would stop the page while it is folded. */
 const pastMax = 20_000;
 
@@ -71,6 +72,7 @@ labStore.subscribe((state, before) => {
   if (state.session !== before.session) useShown.setState({ outline: emptyOutline });
   const isRead = state.loading === null && before.loading !== null;
   if (state.session !== before.session || state.eventLog !== before.eventLog || isRead) refresh();
-  else if (state.eventLogVersion !== before.eventLogVersion && !sent.isAsking) refreshIn(everyMs.page);
+  else if (state.eventLogVersion !== before.eventLogVersion && !sent.isAsking)
+    refreshIn(isFlooded(state) ? everyMs.flooded : everyMs.page);
 });
 refresh();
