@@ -24,6 +24,7 @@ import { busy, calm, detectKill, formFive } from "./membership.ts";
 import { merkle, merkleUpdate } from "./merkle.ts";
 import { killDrawn, pageHeap, pictureAgeBusy, pictureAgeQuiet } from "./overload.ts";
 import { htmlPage } from "./page.ts";
+import { pageCpu } from "./page-cpu.ts";
 import { reportPage } from "./report-page.ts";
 import { proofs } from "./proofs.ts";
 import { programLatency, programMessages } from "./program.ts";
@@ -130,6 +131,7 @@ const longBenches: Record<string, () => Promise<void>> = {
   "picture-age": pictureAgeQuiet,
   "picture-age-busy": pictureAgeBusy,
   "page-heap": pageHeap,
+  "page-cpu": pageCpu,
   "open-10-million": tenMillion,
   "live-5000-10min": liveTenMinutes,
   "four-hours": fourHours,

@@ -58,7 +58,7 @@ async function underLoad<Result>(
   return result!;
 }
 
-async function inTurn<Result>(
+export async function inTurn<Result>(
   isBusy: boolean,
   body: (loaded: Loaded) => Promise<Result>,
 ): Promise<[Result, Result | null]> {

@@ -32,9 +32,18 @@ export class PageMeter {
   }
 
   /** The processor time of the page's thread so far. */
-  async threadMs(): Promise<number> {
+  threadMs(): Promise<number> {
+    return this.#ms("TaskDuration");
+  }
+
+  /** The same of its whole process, which also compiles, collects garbage and rasterises on other threads. */
+  processMs(): Promise<number> {
+    return this.#ms("ProcessTime");
+  }
+
+  async #ms(metric: string): Promise<number> {
     const { metrics } = await this.#client.send("Performance.getMetrics");
-    return metrics.find(({ name }) => name === "TaskDuration")!.value * 1000;
+    return metrics.find(({ name }) => name === metric)!.value * 1000;
   }
 
   /** Objects and typed arrays, without garbage. */
