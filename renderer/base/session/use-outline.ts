@@ -71,8 +71,10 @@ labStore.subscribe((state, before) => {
   if (state.session !== before.session || state.connected !== before.connected) sent = unread();
   if (state.session !== before.session) useShown.setState({ outline: emptyOutline });
   const isRead = state.loading === null && before.loading !== null;
+  // The events in view become a part when the present moves on without them.
+  const isLeft = state.cursor !== before.cursor && state.eventLog.wholeTo !== null;
   if (state.session !== before.session || state.eventLog !== before.eventLog || isRead) refresh();
-  else if (state.eventLogVersion !== before.eventLogVersion && !sent.isAsking)
+  else if ((state.eventLogVersion !== before.eventLogVersion || isLeft) && !sent.isAsking)
     refreshIn(isFlooded(state) ? everyMs.flooded : everyMs.page);
 });
 refresh();

@@ -21,7 +21,7 @@ async function fallBehind(meanwhile?: () => Promise<unknown>): Promise<number> {
   await paused;
   const [before, since] = [await recorded(), Date.now()];
   await running.call("load.set", { running: true, opsPerSecond: 500 });
-  const isFarAhead = async () => (await recorded()) > before + 15_000 && Date.now() > since + 5_000;
+  const isFarAhead = async () => (await recorded()) > before + 20_000 && Date.now() > since + 5_000;
   await expect.poll(isFarAhead, { timeout: 100_000 }).toBe(true);
   await meanwhile?.();
   await running.call("load.set", { running: false });
@@ -87,6 +87,7 @@ it("keeps the selected event in view, until the user follows the present", { tim
     .first()
     .waitFor();
   expect((await heldIds())[0]).toBe(1);
+  await page.getByRole("treeitem", { name: /Load: \d+,\d{3} requests/ }).waitFor();
   await back.click();
   await expect.poll(async () => (await heldIds())[0]).toBeGreaterThan(before);
   expect(real.complaints).toEqual([]);
