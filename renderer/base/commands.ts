@@ -5,6 +5,7 @@ import type { PlaceName } from "./places.ts";
 import { type LabStore, labStore, lacksCluster } from "./store.ts";
 import type { MenuItem } from "./ui/menu.tsx";
 import { tellProblem } from "./ui/refusal.tsx";
+import { whileWorking } from "./working.ts";
 
 const groups = [
   "Cluster",
@@ -139,8 +140,8 @@ export function runCommand(id: string, key?: string): boolean {
   const state = labStore.getState();
   if (command === undefined || !isEnabled(command, state)) return false;
   const refusal = command.refusal?.(state) ?? null;
-  if (refusal === null) void command.run(state, key);
-  else tellProblem(refusal);
+  const work = refusal === null ? command.run(state, key) : tellProblem(refusal);
+  if (work instanceof Promise) void whileWorking(work);
   return true;
 }
 

@@ -25,6 +25,7 @@ import { isKindPlace, type PlaceName } from "./places.ts";
 import { firstPrefs, type Prefs, type Theme } from "./prefs.ts";
 import { isPageRun } from "./session/page-runs.ts";
 import { showToast } from "./toasts.ts";
+import { whileWorking } from "./working.ts";
 import type { ViewId } from "./view.ts";
 
 export type Selection =
@@ -441,7 +442,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
     const preparing = get().prepareFor(command);
     if (preparing !== null && !(await preparing)) return undefined;
     try {
-      return await connection.call(command, params);
+      return await whileWorking(connection.call(command, params));
     } catch (error) {
       showToast({ level: "error", text: messageOf(error) });
       return undefined;

@@ -6,6 +6,7 @@ import { labStore, useLab } from "../base/store.ts";
 import { Question } from "../base/ui/question.tsx";
 import { Toaster } from "../base/ui/toaster.tsx";
 import { TooltipProvider } from "../base/ui/tooltip.tsx";
+import { WorkSign } from "../base/ui/work-sign.tsx";
 import { scenarioCommands } from "../scenarios/commands.ts";
 import { watchRuns } from "../scenarios/studio.ts";
 import { watchLoad } from "../requests/follow-load.ts";
@@ -163,6 +164,7 @@ export function Shell() {
       <OpenByHandDialog />
       <Question />
       <Toaster />
+      <WorkSign />
     </TooltipProvider>
   );
 }

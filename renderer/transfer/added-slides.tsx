@@ -1,5 +1,5 @@
 /** What the export dialog shows of the added slides: their title, their preview, and the way to get some. */
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import { titleLengthMax } from "../../shared/contract/added-slides.ts";
 import { commandItem } from "../base/commands.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
@@ -7,7 +7,8 @@ import { labStore, sessionName } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { InputField } from "../base/ui/field.tsx";
-import { setTitle } from "../slides/added/edits.ts";
+import { allSlides, setTitle } from "../slides/added/edits.ts";
+import { useMakingSlides } from "../slides/added/making.ts";
 import { SlidesPreview } from "./slides-preview.tsx";
 import styles from "./transfer.module.css";
 
@@ -35,6 +36,25 @@ export function useTitleField(): TitleField {
   return { field, save };
 }
 
+/**
+ * While slides are being made, a submission waits. It then takes place with the choices of that moment, unless there
+ * are no slides after all, or the dialog was closed.
+ */
+export function useSubmitAfterSlides(submit: (() => void) | null): {
+  readonly submit: (() => void) | null;
+  readonly isWaiting: boolean;
+} {
+  const making = useMakingSlides();
+  const [awaited, setAwaited] = useState<typeof making>();
+  const isWaiting = making !== undefined && making === awaited;
+  const onEnd = useEffectEvent(() => allSlides().length > 0 && submit?.());
+  useEffect(() => {
+    if (awaited !== undefined && !isWaiting) onEnd();
+  }, [awaited, isWaiting]);
+  if (making === undefined) return { submit, isWaiting };
+  return { submit: isWaiting ? null : () => setAwaited(making), isWaiting };
+}
+
 export function AddedSlides(props: {
   /** What it says while there are none. */
   readonly children: string;
@@ -47,6 +67,9 @@ export function AddedSlides(props: {
   const offers = ["slides.suggest", "slides.steps"]
     .map((id) => commandItem(id, labStore.getState()))
     .filter(({ disabled }) => disabled !== true);
+  const making = useMakingSlides();
+  if (!hasSlides && making !== undefined)
+    return <EmptyState title={making.title} action={<progress aria-label={making.title} />} />;
   if (!hasSlides)
     return (
       <EmptyState

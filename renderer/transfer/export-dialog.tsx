@@ -29,7 +29,7 @@ import { InputField, SelectField } from "../base/ui/field.tsx";
 import { FormDialog } from "../base/ui/form.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { hasWrittenSlides, useSlides } from "../slides/store.ts";
-import { AddedSlides, useTitleField } from "./added-slides.tsx";
+import { AddedSlides, useSubmitAfterSlides, useTitleField } from "./added-slides.tsx";
 import { EpisodeLoader } from "./episode-loader.tsx";
 import { copy, type Delivery, exportSession, save, savesLoad } from "./export.ts";
 import { hasEpisodes, type NamedPart, partsOf } from "./parts.ts";
@@ -170,14 +170,16 @@ export function ExportDialog(request: ExportRequest) {
     return offer.isSlides ? forSlides(offer.format) : forEvents(offer.format);
   };
   const { run, ...choices } = choicesOf();
+  const submit = run && closing(async () => (await title.save()) && run());
+  const waiting = useSubmitAfterSlides(submit);
   return (
     <FormDialog
       title="Export"
       size={choices.isLarge === true ? "large" : "small"}
       className={styles["form"]}
       onClose={close}
-      submitLabel="Export"
-      onSubmit={run && closing(async () => (await title.save()) && run())}
+      submitLabel={waiting.isWaiting ? "Waiting for the slides…" : "Export"}
+      onSubmit={waiting.submit}
       beforeSubmit={choices.actions}
     >
       <div className={styles["fields"]}>

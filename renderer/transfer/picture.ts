@@ -10,6 +10,7 @@ import type { WindowCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import style from "../base/tokens.css?raw";
+import { afterSign } from "../base/working.ts";
 import { readTokens } from "../timeline/paint/tokens.ts";
 import { save, sessionTitle } from "./export.ts";
 import { rasterise } from "./rasterise.ts";
@@ -58,7 +59,7 @@ async function printed(sheet: Sheet, format: SheetFormat, name: string): Promise
 async function saveSheet(shown: Sheet, format: SheetFormat, name: string): Promise<void> {
   try {
     const { sheet, notes } = format === "tikz" ? legibleInTex(shown) : { sheet: shown, notes: [] };
-    const handout = await printed(sheet, format, name);
+    const handout = await afterSign(() => printed(sheet, format, name));
     const file = handout.files[0]!;
     save(new Blob([file.content as BlobPart], { type: sheetFormats[format].type }), file.name);
     for (const text of [...notes, ...handout.notes]) showToast({ level: "warning", text });

@@ -5,6 +5,7 @@ import type { Deck } from "../../shared/pictures/slides/types.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
 import { showToast } from "../base/toasts.ts";
+import { afterSign } from "../base/working.ts";
 import { useSlides } from "../slides/store.ts";
 import { save } from "./export.ts";
 
@@ -22,7 +23,9 @@ export async function saveSlides(
 ): Promise<boolean> {
   try {
     const { printSlides } = await import("./press.ts");
-    const { file, notes } = await printSlides(await deck, { ...options, format, name: plainFileName(name) });
+    const { file, notes } = await afterSign(async () =>
+      printSlides(await deck, { ...options, format, name: plainFileName(name) }),
+    );
     save(file, file.name);
     for (const text of notes) showToast({ level: "warning", text });
     return true;

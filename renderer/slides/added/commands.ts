@@ -1,13 +1,12 @@
 /** The commands that add slides and play them. */
-import { messageOf } from "../../../shared/text/phrases.ts";
 import { registerCommands, type WindowCommand } from "../../base/commands.ts";
 import { currentSteps } from "../../base/demonstration.ts";
 import { useSlideSources } from "../../base/slide-sources.ts";
 import { isSessionInFront, type LabStore } from "../../base/store.ts";
-import { showToast } from "../../base/toasts.ts";
 import { hasWrittenSlides, useSlides } from "../store.ts";
 import { addSlide, sourcesOnScreen } from "./capture.ts";
 import { allSlides, insertQuestion, removeSlides } from "./edits.ts";
+import { makeSlides } from "./making.ts";
 import { hasAddedSlides, playAdded, useAdded } from "./play.ts";
 
 const isInLab = ({ place, eventLog, isCovered }: LabStore): boolean =>
@@ -27,14 +26,6 @@ const adding = (command: Omit<WindowCommand, "group">): WindowCommand => ({
   refusal: writtenRefusal,
   ...command,
 });
-
-async function suggesting(name: "addSteps" | "addSuggested"): Promise<void> {
-  try {
-    await (await import("./suggestions.ts"))[name]();
-  } catch (error) {
-    showToast({ level: "error", text: `The slides could not be made. ${messageOf(error)}` });
-  }
-}
 
 export const addedSlideCommands: readonly WindowCommand[] = [
   adding({
@@ -62,7 +53,7 @@ export const addedSlideCommands: readonly WindowCommand[] = [
       (hasSteps(state) && state.eventLog.isPart
         ? "This recording is too long for the window to hold all its steps at once. Go to a step, and choose “Add as a slide”."
         : null),
-    run: () => suggesting("addSteps"),
+    run: () => makeSlides("addSteps"),
   }),
   adding({
     id: "slides.suggest",
@@ -70,7 +61,7 @@ export const addedSlideCommands: readonly WindowCommand[] = [
     keywords: "episodes automatic",
     slides: "too",
     enabled: (state) => isSessionInFront(state) && state.eventLog.size > 0,
-    run: () => suggesting("addSuggested"),
+    run: () => makeSlides("addSuggested"),
   }),
   adding({
     id: "slides.clear",

@@ -8,12 +8,9 @@ import { useAnnotations } from "../../base/session/annotations.ts";
 import { currentOutline } from "../../base/session/use-outline.ts";
 import { inSlices } from "../../base/slices.ts";
 import { labStore } from "../../base/store.ts";
-import { closeToast, showToast, useToasts } from "../../base/toasts.ts";
+import { showToast } from "../../base/toasts.ts";
 import { withSummaries } from "../../requests/slide-summary.ts";
 import { allSlides, insertSlides, type NewSlide } from "./edits.ts";
-
-/** A search that is over sooner shows no message. */
-const patienceMs = 400;
 
 /** A row that has a slide of the same view gets no second one. */
 const isNew = ({ row, view }: NewSlide): boolean =>
@@ -30,7 +27,8 @@ async function addNew(found: readonly NewSlide[], none: string): Promise<void> {
 const fits = (slides: readonly NewSlide[]): boolean =>
   allSlides().length + slides.filter(isNew).length <= slidesMax;
 
-export async function addSteps(): Promise<void> {
+export async function addSteps(signal: AbortSignal): Promise<void> {
+  if (signal.aborted) return;
   const all = stepSlidesOf(labStore.getState().eventLog);
   const steps = all.filter(({ view }) => view === "timeline");
   await addNew(fits(all) ? all : steps, "There are no steps yet: send a request by hand.");
@@ -41,19 +39,12 @@ export async function addSteps(): Promise<void> {
     });
 }
 
-export async function addSuggested(): Promise<void> {
-  const [state, search] = [labStore.getState(), new AbortController()];
-  const text = "Looking for the episodes that matter…";
-  const action = { label: "Cancel", run: () => search.abort() };
-  const timer = setTimeout(() => showToast({ level: "info", text, action }), patienceMs);
+export async function addSuggested(signal: AbortSignal): Promise<void> {
+  const state = labStore.getState();
   const work = findEpisodes(state, useAnnotations.getState().notes, currentOutline());
-  const episodes = await inSlices(work, search.signal, () => undefined).finally(() => {
-    clearTimeout(timer);
-    for (const toast of useToasts.getState().toasts) if (toast.text === text) closeToast(toast.id);
-  });
-  if (episodes === null || labStore.getState().session !== state.session) return;
-  await addNew(
-    await withSummaries(slidesOfEpisodes(episodes), state),
-    "There is nothing to suggest yet: send a request, or cause a fault.",
-  );
+  const episodes = await inSlices(work, signal, () => undefined);
+  if (episodes === null) return;
+  const slides = await withSummaries(slidesOfEpisodes(episodes), state);
+  if (signal.aborted || labStore.getState().session !== state.session) return;
+  await addNew(slides, "There is nothing to suggest yet: send a request, or cause a fault.");
 }

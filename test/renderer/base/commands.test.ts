@@ -9,6 +9,7 @@ import {
   type WindowCommand,
 } from "../../../renderer/base/commands.ts";
 import { labStore } from "../../../renderer/base/store.ts";
+import { useWorking } from "../../../renderer/base/working.ts";
 import { clusterCommands } from "../../../renderer/controls/cluster-commands.ts";
 import { faultCommands, faultsOfNode } from "../../../renderer/actions/fault-commands.ts";
 import { sessionCommands } from "../../../renderer/session/session-commands.ts";
@@ -37,6 +38,16 @@ const wipes = () =>
     .map((command) => titleOf(command, labStore.getState()));
 
 describe("the registry of commands", () => {
+  it("counts a command as work until it has ended", async () => {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const remove = registerCommands([{ id: "slow", title: "Slow", group: "View", run: () => promise }]);
+    runCommand("slow");
+    remove();
+    expect(useWorking.getState().tasks).toHaveLength(1);
+    resolve();
+    await expect.poll(() => useWorking.getState().tasks).toEqual([]);
+  });
+
   it("runs by id, and only what is enabled", () => {
     const run = vi.fn();
     const command: WindowCommand = {

@@ -1,0 +1,21 @@
+/** Makes slides in the background, with a sign of work that the export dialog shows too. */
+import { messageOf } from "../../../shared/text/phrases.ts";
+import { showToast } from "../../base/toasts.ts";
+import { afterSign, type Task, useWorking } from "../../base/working.ts";
+
+const title = "Making slides…";
+
+const isMaking = (task: Task): task is Task & { readonly title: string } => task.title === title;
+
+export const useMakingSlides = (): (Task & { readonly title: string }) | undefined =>
+  useWorking(({ tasks }) => tasks.find(isMaking));
+
+export async function makeSlides(name: "addSteps" | "addSuggested"): Promise<void> {
+  const ending = new AbortController();
+  const make = async () => (await import("./suggestions.ts"))[name](ending.signal);
+  try {
+    await afterSign(make, { title, cancel: () => ending.abort() });
+  } catch (error) {
+    showToast({ level: "error", text: `The slides could not be made. ${messageOf(error)}` });
+  }
+}
