@@ -54,6 +54,7 @@ export const inProcessFiles: readonly string[] = filesIn({
     "annotations end index-file old-decisions old-outlines old-slides old-views same-words search sessions spill-file sql",
   "main/speed": "http-load",
   "main/studio": "library",
+  "main/terminal": "progress",
   "main/transfer": "files only-chosen page-frame round-trip sketch source texts",
   "main/web": "clients host launch session-files",
   "main/worker": "clock-at-start node-storage options refusals trace-stream turn-waits variables wall-time",

@@ -30,9 +30,18 @@ export const isPrintingJson = (): boolean => commonFields !== null;
 const jsonLine = (level: Level, message: string, fields: LineFields = {}) =>
   `${jsonOf({ time: new Date().toISOString(), level, ...commonFields, message, ...fields })}\n`;
 
+let isStatusShown = false;
+
+/** Removes the status line, so that the next output begins at the left. */
+function clearStatus(): void {
+  if (isStatusShown) process.stderr.write("\r\x1b[K");
+  isStatusShown = false;
+}
+
 /** Prints results on standard output. */
 export function print(...lines: readonly string[]): void {
   if (lines.length === 0) return;
+  clearStatus();
   process.stdout.write(
     isPrintingJson() ? lines.map((line) => jsonLine("info", line)).join("") : written(lines),
   );
@@ -40,6 +49,7 @@ export function print(...lines: readonly string[]): void {
 
 /** Prints one JSON text and a line end on standard output. */
 export function printJson(value: unknown, indent?: number): void {
+  clearStatus();
   process.stdout.write(`${jsonOf(value, indent)}\n`);
 }
 
@@ -50,6 +60,7 @@ export const tellMistake = (text: string): void =>
 /** Prints errors and progress on standard error. In a message of several lines, all but the first are indented. */
 export function tell(message: string, fields?: LineFields): void {
   const shown = withoutSecrets(message);
+  clearStatus();
   if (isPrintingJson()) return void process.stderr.write(jsonLine("error", shown, fields));
   const [first = "", ...others] = shown.split("\n");
   process.stderr.write(written([first, ...others.map((line) => (line === "" ? "" : `  ${line.trim()}`))]));
@@ -57,6 +68,7 @@ export function tell(message: string, fields?: LineFields): void {
 
 /** Prints lines on standard error, each as it is. */
 export function tellLines(lines: readonly string[]): void {
+  clearStatus();
   process.stderr.write(written(lines.map(withoutSecrets)));
 }
 
@@ -68,7 +80,6 @@ export const tellError = (error: unknown): void => tell(messageOf(error));
  */
 export class StatusLine {
   readonly isTerminal: boolean = process.stderr.isTTY;
-  #isShown = false;
 
   show(text: string): void {
     const line = escapeLine(withoutSecrets(text));
@@ -78,13 +89,12 @@ export class StatusLine {
     }
     const columns = process.stderr.columns ?? 200;
     process.stderr.write(`\r\x1b[K${line.slice(0, columns - 1)}`);
-    this.#isShown = true;
+    isStatusShown = true;
   }
 
-  /** Removes the line, so that the next output begins at the left. */
+  /** The functions of this module do this before they print. */
   clear(): void {
-    if (this.#isShown) process.stderr.write("\r\x1b[K");
-    this.#isShown = false;
+    clearStatus();
   }
 }
 

@@ -232,15 +232,18 @@ function isSession(path: string): boolean {
 async function readSession(
   path: string,
   model: ModelName | undefined,
-  { warn }: CheckOptions,
+  { warn, onProgress }: CheckOptions,
 ): Promise<Read> {
   if (model === undefined) throw new Error("The model of a recording is not guessed: name one.");
   const { SessionFile } = await import("../sessions/file.ts");
   const { SessionHistory } = await import("../../shared/checks/recorded/session-history.ts");
-  const session = SessionFile.open(resolve(path), true);
+  const session = SessionFile.open(resolve(path), true, undefined, (step) => void onProgress?.(step));
   try {
     const reader = new SessionHistory(basename(path));
-    for (const page of session.pages()) for (const event of page) reader.add(event);
+    for (const page of session.pages()) {
+      for (const event of page) reader.add(event);
+      await onProgress?.({ words: "Reading the recording", share: page.at(-1)!.id / session.last });
+    }
     const history = reader.finish(models[model].needsSessions, model);
     const { faults, leftOut } = reader;
     return { history, notes: [], faults, leftOut, limit: (found) => reader.limit(found) };

@@ -22,6 +22,7 @@ import { isCodeFile } from "../../../shared/text/code-file.ts";
 import { isSqlite } from "../../files/text.ts";
 import { runFiles } from "../../scenario/run-file-names.ts";
 import { print, printJson, tell } from "../../terminal/print.ts";
+import { ProgressLine } from "../../terminal/progress.ts";
 import {
   checkFile,
   checkFileUnder,
@@ -110,9 +111,11 @@ async function check(
     announceExitCode(exitCodes.violated);
   };
   const file = historyIn(path);
+  using progress = new ProgressLine();
+  const onProgress: CheckOptions["onProgress"] = async (step) => progress.show(step);
   const judged = isCodeFile(flags.model)
-    ? await checkOwn(file, flags)
-    : await checkFile(file, { ...flags, onInvalid, warn: tell });
+    ? await checkOwn(file, { ...flags, onProgress })
+    : await checkFile(file, { ...flags, onInvalid, onProgress, warn: tell });
   const needsRecording = (!flags.json || page !== undefined) && mayHaveRecording(file);
   const checked = needsRecording ? (await import("./recording.ts")).withRecording(judged, file) : judged;
   const { verdict } = checked;

@@ -11,6 +11,7 @@ import { matchName, suggestion } from "../../../shared/text/names.ts";
 import { connect } from "../../client/main.ts";
 import { defaultDataDir } from "../../lab/data-dir.ts";
 import { printJson } from "../../terminal/print.ts";
+import { ProgressLine } from "../../terminal/progress.ts";
 
 const names = Object.keys(commandSchemas) as CommandName[];
 
@@ -68,7 +69,10 @@ export function callCommand(): Command {
       const parsed = paramsOf(command, args);
       const lab = await connect({ dataDir: options.dataDir });
       try {
-        const answer = await lab.call(command, parsed as never);
+        const answer = await new ProgressLine().during(
+          `Waiting for the lab to finish ${command}`,
+          lab.call(command, parsed as never),
+        );
         printJson(answer, 2);
       } finally {
         lab.close();

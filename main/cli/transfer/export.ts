@@ -204,7 +204,6 @@ async function run(file: string, flags: ExportFlags, version: string, work: Work
     const historyOf = async () => (await readPart(session, {}, true, work.report)).eventLog;
     if (isSlides && flags.episodes === undefined)
       notes.push(...(await lessonWarnings(session.source, historyOf)));
-    work.clear();
     for (const note of new Set(notes)) tell(note);
   });
 }

@@ -58,7 +58,7 @@ export async function withSessionOf(
   use: (session: RedactedSession) => Promise<void>,
 ): Promise<void> {
   const open = async (file: string) => {
-    using session = disposable(SessionFile.open(resolve(file), true));
+    using session = disposable(SessionFile.open(resolve(file), true, undefined, wish.work.progress.show));
     await use(await redacted(session, wish.work.report));
   };
   const make = makerOf(path);

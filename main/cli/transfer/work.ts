@@ -7,16 +7,14 @@ import { badInput } from "../../../shared/contract/errors.ts";
 import { rename } from "../../files/rename.ts";
 import { scratchDir } from "../../files/scratch.ts";
 import { TemporaryFolder } from "../../files/temporary-folder.ts";
-import { StatusLine } from "../../terminal/print.ts";
+import { ProgressLine } from "../../terminal/progress.ts";
 import type { Report } from "../../transfer/recording.ts";
 import { refuse } from "../refuse.ts";
 
 const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
-const showEveryMs = 100;
 
 export class Work {
-  readonly #status = new StatusLine();
-  #shownAt = performance.now();
+  readonly progress = new ProgressLine();
   #isCancelled = false;
 
   /** Runs a command, and sets the exit code when it fails or is cancelled. */
@@ -31,18 +29,15 @@ export class Work {
   }
 
   /** Rejects after Ctrl+C. */
-  readonly report: Report = async ({ words, share }) => {
-    if (this.#status.isTerminal && performance.now() - this.#shownAt > showEveryMs) {
-      this.#shownAt = performance.now();
-      this.#status.show(share === null ? words : `${words} (${Math.round(share * 100)} %)`);
-    }
+  readonly report: Report = async (progress) => {
+    this.progress.show(progress);
     await setImmediate();
     if (this.#isCancelled) throw new Error("Cancelled.");
   };
 
   /** Removes the progress, before something is printed. */
   clear(): void {
-    this.#status.clear();
+    this.progress.clear();
   }
 
   /** Gives `use` a temporary folder in `parent`. While the folder exists, a signal cancels the work at its next report. */
