@@ -42,6 +42,7 @@ import { shortCommands, startToCluster } from "./start.ts";
 import { storageMillion } from "./storage-view.ts";
 import { systemEtcd, systemLatency } from "./system.ts";
 import { eventToScreen, frames, framesSlow } from "./window.ts";
+import { waits } from "./waits/waits.ts";
 import { digests } from "./digests.ts";
 import { causes } from "./causes.ts";
 import { loadedCode } from "./loaded-code.ts";
@@ -136,6 +137,7 @@ const longBenches: Record<string, () => Promise<void>> = {
   "live-5000-10min": liveTenMinutes,
   "four-hours": fourHours,
   "lab-heap": labHeap,
+  waits,
   "joined-lab-hour": joinedLab,
 };
 

@@ -5,6 +5,7 @@ import { connectToLab } from "../../main/web/connect.ts";
 import type { LabConnection } from "../../shared/contract/contract.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import { launchBrowser } from "../browser.ts";
+import { cliEntry } from "../entries.ts";
 import { showDetail } from "../renderer/shell/ways.ts";
 import { withShownLab } from "../shown-lab.ts";
 import { PageMeter } from "./page-meter.ts";
@@ -36,14 +37,19 @@ export async function withPage(url: string, body: (page: Page) => Promise<void>)
 export const withLab = (
   flags: readonly string[],
   body: (page: Page, lab: LabConnection) => Promise<void>,
+  entry: string = cliEntry,
 ): Promise<void> =>
-  withShownLab(flags, async (url) => {
-    const lab = await connectToLab(
-      url,
-      (address, protocols, settings) => new WebSocket(address, protocols, settings),
-    );
-    await withPage(url, (page) => body(page, lab)).finally(() => lab.close());
-  });
+  withShownLab(
+    flags,
+    async (url) => {
+      const lab = await connectToLab(
+        url,
+        (address, protocols, settings) => new WebSocket(address, protocols, settings),
+      );
+      await withPage(url, (page) => body(page, lab)).finally(() => lab.close());
+    },
+    { entry },
+  );
 
 /** From the moment a node stamps the arrival of a request to the frame in which the window has drawn it. */
 export async function eventToScreen(): Promise<void> {
