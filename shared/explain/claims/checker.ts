@@ -2,8 +2,8 @@
  * The checker of claims: tests what an explanation says against the plain recorded events.
  *
  * It is a second opinion, so it shares no index and no helper with any explainer, and knows no kind of node. It prefers
- * the obvious way to the fast one: a claim may cost a pass over all events, and only the few claims of the explanation
- * that is shown are tested. A claim that something did not happen fails wherever the recording may lack events.
+ * the obvious way to the fast one. But an export explains each failed request, so the usual claims must not cost a pass
+ * over all events. A claim that something did not happen fails wherever the recording may lack events.
  */
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { type BlindSpot, blindSpotsIn, isHarmless } from "./blind-spots.ts";
@@ -25,6 +25,7 @@ export class ClaimChecker {
   /** For each event, the next one in its lane. */
   #next: ReadonlyMap<RecordedEvent, RecordedEvent | undefined> | undefined;
   #blindSpots: readonly BlindSpot[] | undefined;
+  readonly #processes = new Map<string, ReturnType<typeof changesOfProcess>>();
 
   /** `events`: in any order. */
   constructor(events: readonly RecordedEvent[]) {
@@ -76,7 +77,9 @@ export class ClaimChecker {
       case "down":
       case "paused":
       case "running": {
-        const changes = changesOfProcess(recording, claim.node);
+        const changes = this.#processes.getOrInsertComputed(claim.node, (node) =>
+          changesOfProcess(recording, node),
+        );
         const holds = lasts(changes, (status) => status === claim.kind, ...this.#ends(claim));
         return unless(holds, `the node was not ${claim.kind} then`);
       }
@@ -131,11 +134,10 @@ export class ClaimChecker {
       .some((arrival) => before === undefined || inTimeOrder(arrival, this.#event(before)) < 0);
   }
 
-  #within({ after, before }: Span): RecordedEvent[] {
-    const [from, to] = [this.#recording.event(after), this.#recording.event(before)];
-    return this.#recording.events.filter(
-      (event) => (!from || inTimeOrder(from, event) < 0) && (!to || inTimeOrder(event, to) < 0),
-    );
+  /** The events of the span that may match the pattern. */
+  #within({ after, before, of }: Span & { readonly of: Pattern }): RecordedEvent[] {
+    const recording = this.#recording;
+    return recording.between(recording.event(after), recording.event(before), of.name);
   }
 
   /** Why an event of this sort may be missing from the span. The lab's own lane is always whole. */

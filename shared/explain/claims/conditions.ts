@@ -1,4 +1,4 @@
-/** The state of a link or a process at a moment, replayed from the first event for each claim. */
+/** The state of a link or a process at a moment, replayed from the first event. */
 import { type Json, labLane, type RecordedEvent } from "../../events/event.ts";
 import { inTimeOrder, type Recording } from "./recording.ts";
 

@@ -33,6 +33,27 @@ function play() {
 
 const { run, asked, cut, told, lost, heal, early, passed, pause, kill, meanwhile, n1, n2, n3 } = play();
 
+it("does not read a whole recording again for each claim", () => {
+  let reads = 0;
+  const counted = Array.from({ length: 1_000 }, () => run.events.at(-1)!).map(
+    (event, index) =>
+      new Proxy(
+        { ...event, id: event.id + index + 1, seq: event.seq + index + 1, at: event.at + index + 1 },
+        { get: (target, field) => (reads++, Reflect.get(target, field) as unknown) },
+      ),
+  );
+  const checker = new ClaimChecker([...run.events, ...counted]);
+  const claims: Claim[] = [
+    { kind: "none", of: { node: "n2", type: "receive" }, after: asked, before: heal },
+    { kind: "running", node: "n3", at: early },
+  ];
+  const refuted = () => claims.flatMap((claim) => checker.refute(claim) ?? []);
+  expect(refuted()).toEqual([]);
+  reads = 0;
+  expect(refuted()).toEqual([]);
+  expect(reads).toBeLessThan(100);
+});
+
 /** Each true claim, and the changes that make it false. */
 const cases: [string, Claim, ...object[]][] = [
   [
