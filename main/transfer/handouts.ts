@@ -18,12 +18,13 @@ import { addedDeckOf } from "../../shared/pictures/slides/added/deck.ts";
 import { playChanges } from "../../shared/pictures/slides/changes.ts";
 import { deckOf } from "../../shared/pictures/slides/deck.ts";
 import type { RedactedSession } from "../sessions/redacted.ts";
-import { readPart } from "./part.ts";
+import { readEpisodes, readPart } from "./part.ts";
 import type { Report } from "./recording.ts";
 import { systemFonts } from "./system-fonts.ts";
 import { styleIn } from "./viewer.ts";
 
-export { packedOf };
+/** The command's bundle has its own copy of the code and its caches. With that, the pages would fold the outline again. */
+export { packedOf, readEpisodes };
 
 interface Host {
   readonly rendererDir: string;

@@ -10,7 +10,6 @@ import {
 } from "../../../shared/formats/export/added-slides.ts";
 import type { Handout, SheetFormat } from "../../../shared/pictures/handouts/files.ts";
 import type { RedactedSession } from "../../sessions/redacted.ts";
-import { readEpisodes } from "../../transfer/part.ts";
 import { builtRenderer } from "../../transfer/viewer.ts";
 import { idsOf } from "./episodes.ts";
 import { figureChoice, type FigureFlags, figureOption } from "./figure.ts";
@@ -61,7 +60,7 @@ async function handoutFor(
   work: Work,
 ): Promise<Handout> {
   const { format, part, slide, wide, width } = wish;
-  const { addedSlidesOfSession, diagramOfSession, pagesOfSession, slidesOfSession } =
+  const { addedSlidesOfSession, diagramOfSession, pagesOfSession, readEpisodes, slidesOfSession } =
     await import("../../transfer/handouts.ts");
   const file = session.source?.file;
   const own = file === undefined ? session.meta.name : basename(file).replace(/\.\w+(\.txt)?$/, "");
