@@ -118,6 +118,27 @@ async function episodePiecesOf(
   return files.map(({ content }) => content);
 }
 
+/** Collects small pieces in one buffer. A chunk is valid only until the next one is asked for. */
+function* inChunks(pieces: Iterable<string | Uint8Array>): Generator<Uint8Array> {
+  const buffer = Buffer.allocUnsafe(bufferBytes);
+  let filled = 0;
+  for (const piece of pieces) {
+    // A unit of UTF-16 takes up to three bytes.
+    const mostBytes = typeof piece === "string" ? 3 * piece.length : piece.length;
+    if (filled + mostBytes > bufferBytes) {
+      yield buffer.subarray(0, filled);
+      filled = 0;
+    }
+    if (mostBytes > bufferBytes) yield typeof piece === "string" ? Buffer.from(piece) : piece;
+    else if (typeof piece === "string") filled += buffer.write(piece, filled);
+    else {
+      buffer.set(piece, filled);
+      filled += piece.length;
+    }
+  }
+  yield buffer.subarray(0, filled);
+}
+
 export async function exportTo(path: string, session: RedactedSession, wish: ExportWish): Promise<void> {
   const { format, part, report } = wish;
   if (format === "session" && (wish.episodes ?? wish.addedSlides) === undefined) {
@@ -129,17 +150,12 @@ export async function exportTo(path: string, session: RedactedSession, wish: Exp
   const pieces = await piecesOf(session, wish);
   const file = openSync(path, "w");
   try {
-    const buffer: Uint8Array[] = [];
-    let [bytes, written] = [0, 0];
-    for (const piece of pieces) {
-      buffer.push(typeof piece === "string" ? Buffer.from(piece) : piece);
-      bytes += buffer.at(-1)!.length;
-      if (bytes - written < bufferBytes) continue;
-      writeFileSync(file, Buffer.concat(buffer.splice(0)));
-      written = bytes;
+    let written = 0;
+    for (const chunk of inChunks(pieces)) {
+      writeFileSync(file, chunk);
+      written += chunk.length;
       await report({ words: `Writing the file: ${bytesText(written)}`, share: null });
     }
-    writeFileSync(file, Buffer.concat(buffer));
   } finally {
     closeSync(file);
   }

@@ -7,6 +7,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import { jsonOf } from "../../text/escape.ts";
 import type { RecordedEvent } from "../../events/event.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import { guessesOf } from "../../trace/imported/imported.ts";
 import { laneName } from "../../trace/imported/sketched.ts";
 import { errorOf, requestEnds } from "./requests.ts";
@@ -17,6 +18,31 @@ export const eventAttribute = "lightcone.event";
 
 const kinds = { local: 1, lost: 1, request: 2, send: 4, receive: 5 } as const;
 const errorCode = 2;
+
+/** Makes the JSON of an attribute. An empty value gives none. */
+const attribute =
+  (key: string) =>
+  (value: string): string =>
+    value && `{"key":"${key}","value":{"stringValue":${jsonOf(value)}}}`;
+
+const attributes = {
+  service: attribute("service.name"),
+  namespace: attribute("service.namespace"),
+  conditions: attribute("lightcone.conditions"),
+  operation: attribute("lightcone.operation"),
+  key: attribute("lightcone.key"),
+  faults: attribute("lightcone.faults"),
+  guess: attribute("lightcone.guess"),
+  event: attribute(eventAttribute),
+  link: attribute("lightcone.link"),
+};
+
+const attributesOf = (...all: readonly string[]): string => `"attributes":[${all.filter(Boolean).join()}]`;
+
+const linkRoles = {
+  cause: attributesOf(attributes.link("cause")),
+  effect: attributesOf(attributes.link("effect")),
+};
 
 interface Span {
   readonly event: RecordedEvent;
@@ -34,46 +60,40 @@ export function* otel(source: Source): Generator<string> {
   const { name, eventLog } = source;
   // Traces of different sessions must not have the same ids in one backend.
   const salt = bytesToHex(sha256(utf8ToBytes(jsonOf([name, eventLog.first, eventLog.last])))).slice(0, 16);
-  const idsOf = ({ root, event }: Span) => ({ traceId: salt + hex(root), spanId: hex(event.id) });
   const conditions = conditionsText(source);
   yield `{"resourceSpans":[`;
   for (const [index, [node, spans]] of [
     ...Map.groupBy(spansOf(source), ({ event }) => event.node),
   ].entries()) {
-    const resource = {
-      attributes: attributesOf({
-        "service.name": laneName(eventLog, node),
-        "service.namespace": name,
-        "lightcone.conditions": conditions,
-      }),
-    };
-    yield `${index > 0 ? "," : ""}\n{"resource":${jsonOf(resource)},"scopeSpans":[{"scope":{"name":"lightcone"},"spans":[`;
-    for (const span of spans) {
-      const { event, parent, links, end, error } = span;
-      yield `${span === spans[0] ? "" : ","}\n${jsonOf({
-        ...idsOf(span),
-        ...(parent !== undefined && { parentSpanId: hex(parent.event.id) }),
-        name: eventText(source.eventLog, event),
-        kind: kinds[span.isRequest ? "request" : event.type],
-        startTimeUnixNano: nanoseconds(event.at),
-        endTimeUnixNano: nanoseconds(end),
-        attributes: attributesOf({
-          "lightcone.operation": event.op,
-          "lightcone.key": event.key ?? "",
-          "lightcone.faults": faultsText(eventLog, event),
-          "lightcone.guess": guessesOf(event).join(" "),
-          [eventAttribute]: jsonOf(event),
-        }),
-        links: links.map(([other, role]) => ({
-          ...idsOf(other),
-          attributes: attributesOf({ "lightcone.link": role }),
-        })),
-        ...(error !== null && { status: { code: errorCode, message: error } }),
-      })}`;
-    }
+    const resource = attributesOf(
+      attributes.service(laneName(eventLog, node)),
+      attributes.namespace(name),
+      attributes.conditions(conditions),
+    );
+    yield `${index > 0 ? "," : ""}\n{"resource":{${resource}},"scopeSpans":[{"scope":{"name":"lightcone"},"spans":[`;
+    for (const span of spans) yield `${span === spans[0] ? "" : ","}\n${spanText(eventLog, span, salt)}`;
     yield "\n]}]}";
   }
   yield "\n]}\n";
+}
+
+/** The JSON is joined from texts, because making objects and serialising them takes twice as long. */
+function spanText(eventLog: EventLog, span: Span, salt: string): string {
+  const { event, parent, links, end, error } = span;
+  const idsOf = (each: Span) => `"traceId":"${salt}${hex(each.root)}","spanId":"${hex(each.event.id)}"`;
+  const ofParent = parent === undefined ? "" : `,"parentSpanId":"${hex(parent.event.id)}"`;
+  const named = `"name":${jsonOf(eventText(eventLog, event))},"kind":${kinds[span.isRequest ? "request" : event.type]}`;
+  const times = `"startTimeUnixNano":"${nanoseconds(event.at)}","endTimeUnixNano":"${nanoseconds(end)}"`;
+  const facts = attributesOf(
+    attributes.operation(event.op),
+    attributes.key(event.key ?? ""),
+    attributes.faults(faultsText(eventLog, event)),
+    attributes.guess(guessesOf(event).join(" ")),
+    attributes.event(jsonOf(event)),
+  );
+  const linked = links.map(([other, role]) => `{${idsOf(other)},${linkRoles[role]}}`).join();
+  const status = error === null ? "" : `,"status":${jsonOf({ code: errorCode, message: error })}`;
+  return `{${idsOf(span)}${ofParent},${named},${times},${facts},"links":[${linked}]${status}}`;
 }
 
 /** A request lasts until its reply, and a send until its message arrives. */
@@ -118,8 +138,3 @@ function spansOf(source: Source): Iterable<Span> {
 
 const hex = (id: number) => id.toString(16).padStart(16, "0");
 const nanoseconds = (ms: number) => String(BigInt(Math.max(0, Math.round(ms * 1_000))) * 1_000n);
-
-const attributesOf = (fields: Readonly<Record<string, string>>) =>
-  Object.entries(fields).flatMap(([key, stringValue]) =>
-    stringValue === "" ? [] : [{ key, value: { stringValue } }],
-  );

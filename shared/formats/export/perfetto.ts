@@ -48,8 +48,10 @@ const nested =
   (writer) =>
     fields.reduce((inner, write) => write(inner), writer.tag(field, WireType.LengthDelimited).fork()).join();
 
-const packet = (...fields: readonly Field[]) =>
-  nested(1, integer(tracePacket.sequence, 1), ...fields)(new BinaryWriter()).finish();
+const packet = (...fields: readonly Field[]) => nested(1, integer(tracePacket.sequence, 1), ...fields);
+
+/** A buffer for each packet would cost more than filling it. */
+const packetsAtOnce = 1_000;
 
 const trackPacket = (uuid: number, name: string, ...fields: readonly Field[]) =>
   packet(nested(tracePacket.track, integer(track.uuid, uuid), string(track.name, name), ...fields));
@@ -70,6 +72,16 @@ interface RequestTrack {
 }
 
 export function* perfetto(source: Source): Generator<Uint8Array> {
+  const writer = new BinaryWriter();
+  let count = 0;
+  for (const write of packetsOf(source)) {
+    write(writer);
+    if (++count % packetsAtOnce === 0) yield writer.finish();
+  }
+  yield writer.finish();
+}
+
+function* packetsOf(source: Source): Generator<Field> {
   let uuids = root;
   const lanes = new Map(
     lanesOf(source.eventLog).map((node) => [node, { uuid: ++uuids, requests: [] as RequestTrack[] }]),
