@@ -477,38 +477,58 @@ export class SessionFile {
   }
 
   /** Writes the rows into a new database. So it has no free pages, in which deleted text could be found. */
-  rewriteTo(path: string, { last, pause, meta, concerns, event }: Rewriting): Promise<void> {
+  rewriteTo(path: string, rewriting: Rewriting): Promise<void> {
+    const { last, pause, meta } = rewriting;
     return this.#writeCopy(path, async (unfinished) => {
       using copy = disposable(new Database(unfinished));
-      copy.exec(`PRAGMA journal_mode = MEMORY; BEGIN; ${schema}`);
+      // Only databases with the same encoding can be attached.
+      const encoding = this.#db.pragma("encoding", { simple: true }) as string;
+      copy.exec(`PRAGMA encoding = '${encoding}'; PRAGMA journal_mode = MEMORY; ${schema}`);
       const stored = this.#db.prepare<[], [string, string]>("SELECT key, CAST(value AS TEXT) FROM meta");
-      for (const [key, text] of stored.raw().all()) {
-        const written = key === "end" ? null : meta(key, text);
-        if (written !== null) writeMeta(copy, { [key]: written });
-      }
-      writeMeta(copy, { end: this.#endOfCopy });
-      const rows = this.#db
-        .prepare<[number, number], unknown[]>(
-          `SELECT ${columns.join()} FROM events WHERE id > ? AND id <= ? ORDER BY id`,
-        )
-        .raw();
-      const insert = copy.prepare(`INSERT INTO events VALUES (${columns.map(() => "?").join()})`);
-      const [name, detail] = [columns.indexOf("name"), columns.indexOf("detail")];
+      const written = {
+        ...Object.fromEntries(
+          stored
+            .raw()
+            .all()
+            .flatMap(([key, text]) => {
+              const rewritten = key === "end" ? null : meta(key, text);
+              return rewritten === null ? [] : [[key, rewritten]];
+            }),
+        ),
+        end: this.#endOfCopy,
+      };
       for (let after = 0; after < last; after += rewrittenAtOnce) {
         await pause(after / last);
-        for (const row of rows.all(after, Math.min(last, after + rewrittenAtOnce))) {
-          if (row[detail] !== null && concerns(row[name] as string)) {
-            const before = eventOf(
-              Object.fromEntries(columns.map((column, index) => [column, row[index]])) as never,
-            );
-            const changed = event(before);
-            if (changed !== before) row[detail] = JSON.stringify(changed.detail);
-          }
-          insert.run(row);
-        }
+        this.#rewriteRows(unfinished, after, Math.min(last, after + rewrittenAtOnce), rewriting);
       }
-      copy.exec("COMMIT");
+      // This commit flushes the rows too.
+      copy.transaction(() => writeMeta(copy, written))();
     });
+  }
+
+  /** SQLite copies the rows itself. The copy is attached only meanwhile, because pragmas of the recording would act on it too. */
+  #rewriteRows(path: string, after: number, last: number, { concerns, event }: Rewriting): void {
+    const db = this.#db;
+    db.function("concerns", { directOnly: true }, (name) => Number(concerns(name as string)));
+    db.function("rewritten", { directOnly: true, varargs: true }, (...values) => {
+      const row = Object.fromEntries(
+        columns.map((column, index) => [column, values[index]]),
+      ) as unknown as Row;
+      const before = eventOf(row);
+      const changed = event(before);
+      return changed === before ? row.detail : JSON.stringify(changed.detail);
+    });
+    const detail = `iif(detail IS NOT NULL AND concerns(name), rewritten(${columns.join()}), detail)`;
+    const values = columns.map((column) => (column === "detail" ? detail : column));
+    db.prepare("ATTACH ? AS copy").run(path);
+    try {
+      db.exec("PRAGMA copy.journal_mode = MEMORY; PRAGMA copy.synchronous = OFF");
+      db.prepare(
+        `INSERT OR FAIL INTO copy.events SELECT ${values.join()} FROM main.events WHERE id > ? AND id <= ? ORDER BY id`,
+      ).run(after, last);
+    } finally {
+      db.exec("DETACH copy");
+    }
   }
 
   get #endOfCopy(): SessionEnd {
