@@ -20,7 +20,7 @@ const parts: Readonly<Record<string, readonly string[]>> = {
 
 const digest = (content: string | Buffer): string => hash("sha256", content).slice(0, 12);
 
-/** Of a web page it takes the events, and of a recording its rows. */
+/** Of a web page it takes the events, of a recording its rows, and of a PDF all but its date. */
 function contentOf(path: string): string {
   if (path.endsWith(".lightcone")) {
     using db = disposable(new Database(path, { readonly: true }));
@@ -28,6 +28,8 @@ function contentOf(path: string): string {
     return rows.reduce<string>((before, row) => digest(before + JSON.stringify(row)), "");
   }
   const bytes = readFileSync(path);
+  if (path.endsWith(".pdf"))
+    return digest(bytes.toString("latin1").replaceAll(/^(\(D:\d+Z\)|\/ID .*)$/gm, ""));
   if (!path.endsWith(".html")) return digest(bytes);
   const blocks = bytes.toString("latin1").matchAll(/<script type="[^"]*events[^"]*">([^<]*)</g);
   return digest(
