@@ -1,7 +1,7 @@
 /** The waits in a terminal: each format of `lightcone export`, and the other commands that read a recording. */
-import { spawnSync } from "node:child_process";
-import { hash } from "node:crypto";
-import { existsSync, readFileSync, rmSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { createHash, hash } from "node:crypto";
+import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import Database from "better-sqlite3";
@@ -24,8 +24,10 @@ const digest = (content: string | Buffer): string => hash("sha256", content).sli
 function contentOf(path: string): string {
   if (path.endsWith(".lightcone")) {
     using db = disposable(new Database(path, { readonly: true }));
-    const rows = db.prepare("SELECT * FROM events ORDER BY id").raw().iterate();
-    return rows.reduce<string>((before, row) => digest(before + JSON.stringify(row)), "");
+    const rows = createHash("sha256");
+    for (const row of db.prepare("SELECT * FROM events ORDER BY id").raw().iterate())
+      rows.update(JSON.stringify(row));
+    return digest(rows.digest());
   }
   const bytes = readFileSync(path);
   if (path.endsWith(".pdf"))
@@ -37,30 +39,43 @@ function contentOf(path: string): string {
   );
 }
 
-export function commandWaits({ entry, events, wants, time }: Setting): Promise<void> {
+/** `output` is the file that the command writes, if it does not print its result. */
+async function run(
+  { entry, events, wants, time }: Setting,
+  name: string,
+  [command, ...flags]: readonly string[],
+  output?: string,
+): Promise<void> {
+  if (!wants(name)) return;
+  const args = [entry, command!, keptRecording(events), ...flags];
+  let printed = "";
+  await time(
+    name,
+    async () =>
+      (printed = execFileSync(process.execPath, args, {
+        encoding: "utf8",
+        maxBuffer: 2 ** 28,
+        stdio: "pipe",
+      })),
+    () => (output === undefined ? digest(printed) : contentOf(output)),
+  );
+  if (output !== undefined) rmSync(output);
+}
+
+export function commandWaits(setting: Setting): Promise<void> {
   return inScratchFolder(async (folder) => {
-    const run = async (name: string, command: string, flags: readonly string[], output?: string) => {
-      if (!wants(name)) return;
-      const args = [entry, command, keptRecording(events), ...flags];
-      let [printed, complaint] = ["", ""];
-      await time(
-        name,
-        async () => {
-          const options = { encoding: "utf8", maxBuffer: 2 ** 28 } as const;
-          ({ stdout: printed, stderr: complaint } = spawnSync(process.execPath, args, options));
-        },
-        () => {
-          if (output !== undefined && existsSync(output)) return contentOf(output);
-          return printed === "" ? `failed: ${complaint.slice(0, 100)}` : digest(printed);
-        },
-      );
-      if (output !== undefined) rmSync(output, { force: true });
-    };
     for (const [format, { extension }] of Object.entries(allFormats)) {
+      // Only a live session can be saved as a scenario.
+      if (format === "scenario") continue;
       const output = join(folder, `export.${extension}`);
-      await run(`export-${format}`, "export", [...(parts[format] ?? []), "--output", output], output);
+      await run(
+        setting,
+        `export-${format}`,
+        ["export", ...(parts[format] ?? []), "--output", output],
+        output,
+      );
     }
-    await run("command-outline", "export", ["--outline"]);
-    await run("command-why", "why", []);
+    await run(setting, "command-outline", ["export", "--outline"]);
+    await run(setting, "command-why", ["why"]);
   });
 }

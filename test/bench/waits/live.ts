@@ -4,17 +4,17 @@ import type { Page } from "playwright-core";
 import type { LabConnection } from "../../../shared/contract/contract.ts";
 import { settingsForm, simulateSettings } from "../../renderer/compare/first-experiment.ts";
 import {
-  click,
   inToolbar,
   newCluster,
   onNode,
   partition,
+  savedScenario,
   write,
   written,
 } from "../../renderer/guides/reader.ts";
 import { command, outlineRow } from "../../renderer/shell/ways.ts";
 import { withLab } from "../window.ts";
-import type { Setting } from "./meter.ts";
+import { type Setting, waitMsMax } from "./meter.ts";
 
 /** The window is closed meanwhile, so that the nodes have the machine. */
 async function grow(page: Page, lab: LabConnection, events: number): Promise<void> {
@@ -38,6 +38,7 @@ const acts: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   "live-kill": (page) => onNode(page, "Kill", 2).then(() => outlineRow(page, "node-2 killed").waitFor()),
   "live-restart": (page) =>
     onNode(page, "Restart", 2).then(() => outlineRow(page, "node-2 restarted").waitFor()),
+  "live-save-scenario": savedScenario,
   "live-check": async (page) => {
     await command(page, "Check this session");
     await page.getByRole("heading", { name: "No acknowledged write was lost" }).waitFor();
@@ -51,7 +52,7 @@ export async function liveWaits({ entry, events, wants, time }: Setting): Promis
   if (![...Object.keys(acts), "live-settings-form", "live-settings-simulate", "live-new-cluster"].some(wants))
     return;
   const body = async (page: Page, lab: LabConnection) => {
-    page.setDefaultTimeout(600_000);
+    page.setDefaultTimeout(waitMsMax(events));
     await grow(page, lab, events);
     for (const [name, act] of Object.entries(acts)) await time(name, () => act(page));
     const simulates = events <= simulatedEventsMax && wants("live-settings-simulate");

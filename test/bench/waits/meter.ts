@@ -22,6 +22,9 @@ export interface Setting {
   readonly time: (name: string, act: () => Promise<unknown>, then?: Then) => Promise<void>;
 }
 
+/** After this time, a wait in the window counts as stuck. */
+export const waitMsMax = (events: number): number => 45_000 + events / 2;
+
 const tickMs = 10;
 
 /** A process that has ended counts in its parent. */

@@ -6,6 +6,7 @@
  * - With `BASE`, a built checkout, each group of waits is also measured there, and the outcomes are compared.
  */
 import { resolve } from "node:path";
+import { messageOf } from "../../../shared/text/phrases.ts";
 import { cliEntry } from "../../entries.ts";
 import { report } from "../report.ts";
 import { commandWaits } from "./commands.ts";
@@ -30,6 +31,10 @@ async function costsOf(
       const cost = await costOf(act, then);
       if (chosen.test(name)) costs.set(name, cost);
     },
+  }).catch((error: unknown) => {
+    // The waits before it are still reported.
+    process.stderr.write(`waits: ${messageOf(error)}\n`);
+    process.exitCode = 1;
   });
   return costs;
 }

@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { click, openExport } from "../../renderer/guides/reader.ts";
 import { viewTab } from "../../renderer/shell/ways.ts";
 import { withLab } from "../window.ts";
-import type { Setting } from "./meter.ts";
+import { type Setting, waitMsMax } from "./meter.ts";
 import { keptRecording } from "./recording.ts";
 
 const drawn = (page: Page): Promise<void> => page.evaluate(() => window.__lightcone.idle());
@@ -33,7 +33,7 @@ const acts: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   "window-picture": exporting("Picture of this view…"),
   "window-recording-file": exporting("Other formats…"),
   async [suggesting](page) {
-    await openExport(page, "Slides…");
+    await openExport(page, "Web page…");
     await click(page.getByRole("dialog"), "Suggest slides");
     await previewed(page);
   },
@@ -47,7 +47,7 @@ export async function windowWaits({ entry, events, wants, time }: Setting): Prom
   const needsSlides = names.some((name) => name.includes("slides"));
   const [first, path] = [keptRecording(8_000), keptRecording(events)];
   const body: Parameters<typeof withLab>[1] = async (page, lab) => {
-    page.setDefaultTimeout(600_000);
+    page.setDefaultTimeout(waitMsMax(events));
     await time("window-open", async () => {
       const { id } = await lab.call("session.import", { path, checkLater: true });
       await page.goto(`${page.url().replace(/[?#].*/, "")}?#session=${id}`);
