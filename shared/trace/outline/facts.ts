@@ -37,7 +37,7 @@ export class Facts {
   readonly #seconds: Table<number, Changes>;
   readonly #keptFrom: Cell<TimeMs>;
   readonly #lastSecond: Cell<number>;
-  readonly #listed = new WeakMap<TimeSpan, { seconds: readonly Changes[]; facts: readonly Fact[] }>();
+  #listed = new WeakMap<TimeSpan, { seconds: readonly Changes[]; facts: readonly Fact[] }>();
   readonly #ofSecond = new WeakMap<Changes, readonly Fact[]>();
   readonly #origin: TimeMs;
   readonly #forgotten: Cell<Summed | null>;
@@ -151,5 +151,7 @@ export class Facts {
     this.#forgotten.value = this.#withForgotten(oldest, 1_000 * last);
     this.#facts.deleteIf(({ at }) => secondOf(at) <= last);
     this.#seconds.deleteIf((_, second) => second <= last);
+    // The span of a phase lives as long as the session, and its list would keep the forgotten facts.
+    this.#listed = new WeakMap();
   }
 }
