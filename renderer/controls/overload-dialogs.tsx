@@ -1,10 +1,10 @@
 /** The forms for the load's client and for the nodes' capacity. */
 import { useState } from "react";
 import { z } from "zod";
-import { commandSchemas } from "../../shared/contract/contract.ts";
 import { openRequestsMax } from "../../shared/lab/load-limits.ts";
 import { capacityCaveat, capacitySchema, queueMax } from "../../shared/overload/capacity.ts";
 import { clientSchema, typicalDriver } from "../../shared/overload/client-settings.ts";
+import { loadRate } from "../../shared/overload/load-rate.ts";
 import { retryCost, standardTokens } from "../../shared/overload/retry-budget.ts";
 import { capitalised, withCommas } from "../../shared/text/phrases.ts";
 import { formatDuration } from "../../shared/text/settings/phrases.ts";
@@ -42,7 +42,7 @@ function useFields<Schema extends z.ZodType, Name extends string>(
 }
 
 const loadSchema = clientSchema.extend({
-  rate: commandSchemas["load.set"].shape.opsPerSecond.unwrap(),
+  rate: loadRate,
   idempotent: z.enum(["sent", "omitted"]),
 });
 

@@ -6,6 +6,7 @@
  */
 import { z } from "zod";
 import { capacitySchema } from "../overload/capacity.ts";
+import { loadRate } from "../overload/load-rate.ts";
 import { clientInMsSchema } from "../overload/client-settings.ts";
 import { answerLossSchema } from "../faults/connections.ts";
 import { zoneLatencyMsMax, zoneLayoutSchema } from "../faults/zone-layout.ts";
@@ -66,7 +67,6 @@ export const clusterNodes = z.union([
     .refine((names) => new Set(names).size === names.length, "Each node needs a name of its own."),
 ]);
 
-const loadRate = z.number().min(0.1).max(1000);
 const empty = z.object({});
 const rowName = z.object({ key: z.string(), scope: z.string() });
 const node = z.object({ node: nodeIdSchema });

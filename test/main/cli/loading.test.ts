@@ -75,11 +75,13 @@ it("the description of new names each of its subcommands", async () => {
 
 const read = (file: string) => readFileSync(new URL(`dist/renderer/${file}`, root), "utf8");
 
-it("the window starts without the scenario parser, the checkers and the store's core", () => {
+it("the window starts without the scenario parser, the checkers, the store's core and the commands' schemas", () => {
   // These two scripts are made of no modules, so they have no map.
   const sources = read("index.html")
     .match(/assets\/(?!rolldown-runtime|failure-)[\w.-]+\.js/g)!
     .flatMap((script) => (JSON.parse(read(`${script}.map`)) as { sources: string[] }).sources);
   expect(matching(sources, /\/shell\/shell\.tsx$/)).toHaveLength(1);
-  expect(matching(sources, /node_modules\/yaml\/|\/(scenario\/parse|model-table|replica)\.ts$/)).toEqual([]);
+  expect(
+    matching(sources, /node_modules\/yaml\/|\/(scenario\/parse|model-table|replica|contract\/contract)\.ts$/),
+  ).toEqual([]);
 });
