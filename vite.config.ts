@@ -103,6 +103,8 @@ const bundleOf = (program: "worker" | "cli"): Plugin => ({
         root: at(),
         logLevel: "error",
         plugins: [externalsOnDemand, onlyTheVersion, listModules],
+        // The build has no binary of msgpackr, so each start would search for it in vain.
+        define: { "process.env.MSGPACKR_NATIVE_ACCELERATION_DISABLED": '"true"' },
         ssr: { noExternal: true, external: ["better-sqlite3"] },
         build: {
           ssr: at("main", program, "bundle.ts"),

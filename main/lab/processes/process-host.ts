@@ -37,6 +37,12 @@ const controlFd = 3;
 const stderrCharsMax = 4096;
 const freezeMs = 5_000;
 
+/**
+ * Nearly all that a node allocates at its start survives, and V8 would copy it several times while the young generation
+ * grows to this size. Most other flags of V8 would make Node compile its own modules from their source.
+ */
+const engineFlags: readonly string[] = ["--min-semi-space-size=8"];
+
 /** `platform` is this machine's; a test may pass another. */
 export function startProcess(
   command: NodeCommand,
@@ -126,7 +132,7 @@ function spawnNode({ entry, args, env }: NodeCommand, platform: string): ChildPr
   const problem = problemOfInstallation(entry, program);
   if (problem !== null) return Promise.resolve(problem);
   try {
-    const child = spawn(program, [entry, ...args, `--control-fd=${controlFd}`], {
+    const child = spawn(program, [...engineFlags, entry, ...args, `--control-fd=${controlFd}`], {
       stdio: ["ignore", "ignore", "pipe", "overlapped"],
       detached: platform !== "win32",
       windowsHide: true,
