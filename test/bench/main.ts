@@ -38,7 +38,7 @@ import { recoverFive, recoverMillion, recoverTail } from "./recover.ts";
 import { allDemonstrations, simulateFive, simulateForAnHour, thousandMembers } from "./simulate.ts";
 import { firstLesson, siteSize } from "./site.ts";
 import { sizeOfCluster, sizeOfStore, sizeOfValues } from "./size.ts";
-import { shortCommands, startToCluster } from "./start.ts";
+import { shortCommands, startToAddress, startToCluster } from "./start.ts";
 import { storageMillion } from "./storage-view.ts";
 import { systemEtcd, systemLatency } from "./system.ts";
 import { eventToScreen, frames, framesSlow } from "./window.ts";
@@ -88,6 +88,7 @@ const benches: Record<string, () => Promise<void>> = {
   "chart-million": chartMillion,
   "open-foreign-million": foreignMillion,
   "start-to-cluster": startToCluster,
+  "start-to-address": startToAddress,
   "start-commands": shortCommands,
   "loaded-code": loadedCode,
   "live-5000": liveMinute,

@@ -1,6 +1,6 @@
 /**
- * How long a person waits after a command. With `BASE=DIR`, a built checkout of 0.5.0 takes turns with this one, and the
- * target is a share of its time.
+ * How long a person waits after a command. With `BASE=DIR`, a built checkout of the last release takes turns with this
+ * one, and the target is a share of its time.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -16,6 +16,8 @@ const ownEntry = join(import.meta.dirname, "../../main/start.mjs");
 const baseEntry = process.env["BASE"] ? resolve(process.env["BASE"], "main/start.mjs") : null;
 /** By then a node has saved its bytecode. */
 const cachedAfterMs = 3_000;
+/** The share of a start that must only not get slower. The rest is for noise. */
+const noSlower = 1.1;
 
 /** `usualBaseMs` stands in for a missing `BASE`. The first start of a build fills its caches, and is reported apart. */
 async function compare(
@@ -67,11 +69,40 @@ async function timeToCluster(browser: Browser, entry: string, isFirst: boolean):
 export async function startToCluster(): Promise<void> {
   const browser = await launchBrowser();
   try {
-    await compare("start-to-cluster", { share: 0.6, usualBaseMs: 2_900 }, (entry, isFirst) =>
+    await compare("start-to-cluster", { share: 0.5, usualBaseMs: 2_400 }, (entry, isFirst) =>
       timeToCluster(browser, entry, isFirst),
     );
   } finally {
     await browser.close();
+  }
+}
+
+async function timeToAddress(flags: readonly string[], entry: string, isFirst: boolean): Promise<number> {
+  const start = performance.now();
+  let ms = 0;
+  await withShownLab(
+    flags,
+    async () => {
+      ms = Math.round(performance.now() - start);
+      if (isFirst) await wait(cachedAfterMs);
+    },
+    { entry },
+  );
+  return ms;
+}
+
+/** From the command to the printed address, for which scripts wait: three new nodes, and the same ones resumed. */
+export async function startToAddress(): Promise<void> {
+  const folder = mkdtempSync(join(tmpdir(), "lightcone-bench-"));
+  try {
+    for (const [name, flag] of Object.entries({ three: "--nodes=3", resumed: "--resume" })) {
+      await compare(`start-${name}`, { share: noSlower, usualBaseMs: 1_200 }, (entry, isFirst) => {
+        const dataDir = join(folder, entry === ownEntry ? "own" : "base");
+        return timeToAddress([`--data-dir=${dataDir}`, flag], entry, isFirst);
+      });
+    }
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
   }
 }
 
@@ -85,7 +116,7 @@ export async function shortCommands(): Promise<void> {
   const commands = { version: "--version", help: "--help", check: "check history.jsonl --model register" };
   try {
     for (const [name, words] of Object.entries(commands)) {
-      await compare(`start-${name}`, { share: 0.5, usualBaseMs: 300 }, async (entry) => {
+      await compare(`start-${name}`, { share: noSlower, usualBaseMs: 150 }, async (entry) => {
         const start = performance.now();
         execFileSync(process.execPath, [entry, ...words.split(" ")], { cwd });
         return Math.round(performance.now() - start);
