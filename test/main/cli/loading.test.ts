@@ -25,8 +25,8 @@ process.addListener("exit", () =>
 /** Without an entry, the command runs from its sources, where each module is a file. */
 function loadedBy(words: string, entry = "sources.mjs"): string[] {
   const cwd = temporaryDir();
-  const history = ["invoke", "ok"].map((type) =>
-    JSON.stringify({ process: 0, type, f: "read", value: null }),
+  const history = ["write", "read"].flatMap((f) =>
+    ["invoke", "ok"].map((type) => JSON.stringify({ process: 0, type, f, value: 1 })),
   );
   writeFileSync(join(cwd, "h.jsonl"), history.join("\n"));
   writeFileSync(join(cwd, "observer.cjs"), observer);
