@@ -8,30 +8,30 @@ import { inTurn } from "./overload.ts";
 import { PageMeter } from "./page-meter.ts";
 import { report } from "./report.ts";
 
-/** By the ids of their events. In the last one, the page has released its oldest events. */
-const stretches = [
-  { name: "warm", from: 20_000, to: 60_000 },
-  { name: "100k", from: 100_000, to: 160_000 },
-  { name: "300k", from: 300_000, to: 360_000 },
-];
+/** Each measurement begins when the page has the event with this id. By the last one, it has released its oldest events. */
+const beginnings = { warm: 20_000, "100k": 100_000, "300k": 300_000 };
+const measuredEvents = 50_000;
 
-/** Follows the page until it has the event `until`. Returns the number of new events, without those that it has skipped. */
-async function takenUntil(page: Page, until: number): Promise<number> {
-  const lookAfter = (after: number) =>
+interface Progress {
+  readonly newest: number;
+  /** The new events, without those that the page has skipped. */
+  readonly taken: number;
+}
+
+async function follow(page: Page, isDone: (progress: Progress) => boolean): Promise<Progress> {
+  const lookAfter = (after: number): Promise<Progress> =>
     page.evaluate((id) => {
       const all = window.__lightcone.events();
-      return {
-        fresh: all.length - 1 - all.findLastIndex((event) => event.id <= id),
-        newest: all.at(-1)?.id ?? id,
-      };
+      const taken = all.length - 1 - all.findLastIndex((event) => event.id <= id);
+      return { taken, newest: all.at(-1)?.id ?? id };
     }, after);
-  let [{ newest }, taken] = [await lookAfter(Number.MAX_SAFE_INTEGER), 0];
-  while (newest < until) {
+  let progress = { ...(await lookAfter(0)), taken: 0 };
+  while (!isDone(progress)) {
     await page.waitForTimeout(1_000);
-    const seen = await lookAfter(newest);
-    [newest, taken] = [seen.newest, taken + seen.fresh];
+    const { newest, taken } = await lookAfter(progress.newest);
+    progress = { newest, taken: progress.taken + taken };
   }
-  return taken;
+  return progress;
 }
 
 /** By name, in microseconds for each event: of all threads of the page's process, and of its main thread. */
@@ -41,9 +41,11 @@ async function costsOf({ page }: { readonly page: Page }): Promise<Map<string, n
   const meter = await PageMeter.of(page);
   const spent = async () => ({ process: await meter.processMs(), thread: await meter.threadMs() });
   const costs = new Map<string, number>();
-  for (const { name, from, to } of stretches) {
-    await takenUntil(page, from);
-    const [before, events, after] = [await spent(), await takenUntil(page, to), await spent()];
+  for (const [name, from] of Object.entries(beginnings)) {
+    await follow(page, ({ newest }) => newest >= from);
+    const before = await spent();
+    const { taken: events } = await follow(page, ({ taken }) => taken >= measuredEvents);
+    const after = await spent();
     for (const part of ["process", "thread"] as const)
       costs.set(`page-cpu-${name}-${part}`, (1_000 * (after[part] - before[part])) / events);
   }
