@@ -243,6 +243,8 @@ const builds: Record<string, UserConfig> = {
       rolldownOptions: {
         input: pages,
         output: {
+          // Compression inlines hooks into components. Their lasting callbacks would then keep the first event log alive.
+          minify: { compress: false, mangle: true },
           codeSplitting: {
             includeDependenciesRecursively: false,
             groups: [{ name: chunkAtStart, debugName: "at-start" }],

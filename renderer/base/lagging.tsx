@@ -12,8 +12,15 @@ import { useComingPart } from "./session/session-pager.ts";
 
 const restMs = 100;
 
+/** A store keeps its initial state for ever, so that must have no events. */
+function copyOfStore(): typeof labStore {
+  const store = createStore(labStore.getInitialState);
+  store.setState(labStore.getState(), true);
+  return store;
+}
+
 export function Lagging({ children }: { readonly children: ReactNode }) {
-  const [store] = useState(() => createStore(() => labStore.getState()));
+  const [store] = useState(copyOfStore);
   useEffect(() => {
     let [isWaiting, isOver, restsUntil] = [false, false, 0];
     const copy = () => {

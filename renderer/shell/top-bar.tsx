@@ -138,7 +138,7 @@ function WindowMenu() {
   // Only what the menu shows, so that it is not made again with each event that arrives.
   useLab(useShallow(({ theme, hidden, mode, lab }) => [theme, hidden, mode, lab?.version]));
   return (
-    <Menu entries={windowMenu(labStore.getState(), contents)}>
+    <Menu entries={() => windowMenu(labStore.getState(), contents)}>
       <Button variant="quiet" icon={Ellipsis} aria-label="View and help" title="View and help" />
     </Menu>
   );

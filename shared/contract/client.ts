@@ -46,8 +46,10 @@ export interface ConnectionOptions {
   readonly acknowledges?: boolean;
 }
 
+type CallFrame = Extract<ClientFrame, { readonly id: number }>;
+
 interface PendingCall {
-  readonly frame: ClientFrame;
+  readonly frame: CallFrame;
   readonly resolve: (result: unknown) => void;
   readonly reject: (error: LabError) => void;
   readonly cancelTimeout: () => void;
@@ -97,7 +99,7 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
     return call;
   }
 
-  function send(frame: ClientFrame): void {
+  function send(frame: CallFrame): void {
     try {
       channel.send(frame);
     } catch (error) {

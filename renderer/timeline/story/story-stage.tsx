@@ -66,6 +66,38 @@ interface StageProps extends LevelProps {
   readonly setView: Stage["setView"];
 }
 
+/** What lasts as long as the stage. A lasting callback keeps its whole scope alive, so no story may be in this one. */
+function useStage({
+  element,
+  setView,
+  edits,
+  ref,
+}: Pick<StageProps, "element" | "setView" | "edits" | "ref">) {
+  const [hover, setHover] = useState<Hover | null>(null);
+  const [clicked, setClicked] = useState<Clicked | null>(null);
+  const shown = useRef<Scene | null>(null);
+  const menu = useRef<StageProps["onContextMenu"] | null>(null);
+  useEffect(() => () => useShownStory.setState(noStory), []);
+
+  const stage = useMemo(
+    (): Stage => ({ scene: () => shown.current, setView, focus: () => element.current?.focus() }),
+    [element, setView],
+  );
+  useImperativeHandle(ref, () => handleOf(stage), [stage]);
+  useEffect(
+    () =>
+      attachGestures(element.current!, stage, {
+        edits,
+        onContextMenu: (target) => menu.current?.(target),
+        onWaiting: (id, x, y) => setClicked({ id, x, y }),
+        onHover: (event, x, y) =>
+          setHover((before) => (event === null ? null : before?.event === event ? before : { event, x, y })),
+      }),
+    [element, stage, edits],
+  );
+  return { stage, shown, menu, hover, clicked, setClicked };
+}
+
 export function StoryStage({
   element,
   box,
@@ -80,34 +112,13 @@ export function StoryStage({
 }: StageProps) {
   const [selected, until] = [useLab(selectedId), useLab((state) => state.cursor)];
   const isByHand = useByHand(({ choosing }) => choosing !== null);
-  const [hover, setHover] = useState<Hover | null>(null);
-  const [clicked, setClicked] = useState<Clicked | null>(null);
-  const shown = useRef<Scene | null>(null);
-  const menu = useRef(onContextMenu);
+  const { stage, shown, menu, hover, clicked, setClicked } = useStage({ element, setView, edits, ref });
   useLayoutEffect(() => {
     [shown.current, menu.current] = [scene, onContextMenu];
   });
   useLayoutEffect(
     () => useShownStory.setState({ story, about, span: scene && spanOf(scene) }),
     [story, about, scene],
-  );
-  useEffect(() => () => useShownStory.setState(noStory), []);
-
-  const stage = useMemo(
-    (): Stage => ({ scene: () => shown.current, setView, focus: () => element.current?.focus() }),
-    [element, setView],
-  );
-  useImperativeHandle(ref, () => handleOf(stage), [stage]);
-  useEffect(
-    () =>
-      attachGestures(element.current!, stage, {
-        edits,
-        onContextMenu: (target) => menu.current(target),
-        onWaiting: (id, x, y) => setClicked({ id, x, y }),
-        onHover: (event, x, y) =>
-          setHover((before) => (event === null ? null : before?.event === event ? before : { event, x, y })),
-      }),
-    [element, stage, edits],
   );
   useLaneInSight(element, scene, selected);
 

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { useRealWindow } from "../../shell/real-window.ts";
 import { spoilTab } from "../../shell/shared-tab.ts";
-import { statusInCluster } from "../../shell/ways.ts";
+import { statusInCluster, viewTab } from "../../shell/ways.ts";
 
 const real = useRealWindow(3, { hasLessons: false, storage: { sync: "off" } }, { width: 1440, height: 900 });
 
@@ -34,11 +34,30 @@ async function writeCart(): Promise<void> {
   await real.page.getByRole("treeitem", { name: /tea/ }).waitFor();
 }
 
-/** Whether the page still holds this event, after a garbage collection. */
-async function watchFirstWrite(): Promise<() => Promise<boolean>> {
-  await real.page.evaluate(
-    `void (window.kept = new WeakRef(__lightcone.events().find(({ key }) => key === "cart")))`,
-  );
+/** Each view may keep what it has drawn. */
+async function lookEverywhere(): Promise<void> {
+  const { page } = real;
+  const write = real
+    .panel("timeline")
+    .getByText(/write tea/)
+    .first();
+  await write.click();
+  await real.idle();
+  for (const tab of ["Storage", "Requests", "Keys", "Events", "Overview"]) {
+    await viewTab(page, tab).click();
+    await real.idle();
+  }
+  for (const detail of ["messages", "story"] as const) {
+    await real.showDetail(detail);
+    await real.idle();
+  }
+  await write.click();
+  await page.keyboard.press("End");
+}
+
+/** Returns whether the page still holds its current event log, after a garbage collection. */
+async function watchEventLog(): Promise<() => Promise<boolean>> {
+  await real.page.evaluate("void (window.kept = new WeakRef(__lightcone.events()))");
   return async () => {
     await real.page.requestGC();
     return real.page.evaluate<boolean>("window.kept.deref() !== undefined");
@@ -51,7 +70,8 @@ it(
   async () => {
     const { page, running } = real;
     await writeCart();
-    const isHeld = await watchFirstWrite();
+    await lookEverywhere();
+    const isHeld = await watchEventLog();
     const before = await fallBehind(() => running.call("node.kill", { node: "node-2" }));
     await statusInCluster(page, "killed").waitFor();
     await expect.poll(async () => (await heldIds())[0], { timeout: 30_000 }).toBeGreaterThan(before);
