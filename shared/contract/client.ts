@@ -13,6 +13,7 @@
  * - A frame that makes no sense is ignored: its host is newer or has a bug, and the call ends with its time-out.
  */
 import type {
+  CallFrame,
   ClientFrame,
   CommandName,
   HostFrame,
@@ -45,8 +46,6 @@ export interface ConnectionOptions {
    */
   readonly acknowledges?: boolean;
 }
-
-type CallFrame = Extract<ClientFrame, { readonly id: number }>;
 
 interface PendingCall {
   readonly frame: CallFrame;

@@ -612,8 +612,9 @@ export interface LabConnection {
 }
 
 /** The frames that every message-passing transport carries. They can be cloned and written as MessagePack. */
+export type CallFrame = { readonly id: number; readonly command: CommandName; readonly params: unknown };
 export type ClientFrame =
-  | { readonly id: number; readonly command: CommandName; readonly params: unknown }
+  | CallFrame
   /** Acknowledges the frames of this event up to the `seq` `processed`. */
   | { readonly event: LabEventName; readonly processed: number };
 export type HostFrame =

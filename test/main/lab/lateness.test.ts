@@ -10,7 +10,7 @@ it("records a blocked event loop once, and only while it is watched", () => {
   onTestFinished(() => lateness.watch(false));
   const record = () =>
     lateness.recordIn({
-      lab: (_name, detail) => void spans.push(...(detail as { spans: TimeSpan[] }).spans),
+      lab: (_name, detail) => void spans.push(...(detail as unknown as { spans: TimeSpan[] }).spans),
     });
   block(100);
   record();

@@ -1,7 +1,7 @@
 /** The protocol class over a channel of the test's own: what only a wrong or absent host can show. */
 import { describe, expect, it } from "vitest";
 import { createConnection, type FrameChannel } from "../../../shared/contract/client.ts";
-import type { ClientFrame, HostFrame } from "../../../shared/contract/contract.ts";
+import type { CallFrame, HostFrame } from "../../../shared/contract/contract.ts";
 import type { LabError } from "../../../shared/contract/errors.ts";
 import { serveConnection } from "../../../shared/contract/server.ts";
 import { contractSuite, manualTimers } from "./suite.ts";
@@ -55,13 +55,13 @@ contractSuite("function calls", async (lab) => {
 });
 
 function openByHand() {
-  const sent: ClientFrame[] = [];
+  const sent: CallFrame[] = [];
   const timers = manualTimers();
   let deliver: (frame: unknown) => void = ignore;
   let setConnected: (connected: boolean) => void = ignore;
   const connection = createConnection(
     {
-      send: (frame) => void sent.push(frame),
+      send: (frame) => void sent.push(frame as CallFrame),
       onFrame: (listener) => void (deliver = listener as (frame: unknown) => void),
       onState: (listener) => void (setConnected = listener),
       close: () => {},

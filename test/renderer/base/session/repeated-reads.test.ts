@@ -5,10 +5,10 @@ import { watchLab } from "../../../../renderer/base/session/lab-watch.ts";
 import { withRepeatedReads } from "../../../../renderer/base/session/repeated-reads.ts";
 import { labStore } from "../../../../renderer/base/store.ts";
 import { createConnection } from "../../../../shared/contract/client.ts";
-import type { ClientFrame, HostFrame, LabConnection } from "../../../../shared/contract/contract.ts";
+import type { CallFrame, HostFrame, LabConnection } from "../../../../shared/contract/contract.ts";
 
 let lab: LabConnection;
-let sent: ClientFrame[];
+let sent: CallFrame[];
 /** The commands that the lab answers now. */
 let answered: RegExp | null;
 let setConnected: (connected: boolean) => void;
@@ -20,7 +20,7 @@ beforeEach(() => {
   let deliver: (frame: HostFrame) => void;
   const connection = createConnection(
     {
-      send(frame) {
+      send(frame: CallFrame) {
         sent.push(frame);
         if (answered?.test(frame.command) === true) deliver({ id: frame.id, result: "the answer" });
       },

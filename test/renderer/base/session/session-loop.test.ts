@@ -230,7 +230,11 @@ describe("the window's tie to the lab", () => {
 
     it("shows the present, with the same key and numbering, and reads no past", async () => {
       const { fake, skip } = await startShort();
-      labStore.setState({ clocksFrom: 1_005, eventClock: "node", selection: { kind: "node", id: "node-1" } });
+      labStore.setState({
+        clocksFrom: 1_005,
+        eventClock: "node",
+        selection: { kind: "node", node: "node-1" },
+      });
       const { selection } = labStore.getState();
       await skip();
       expect(spanShown()).toEqual([8_996, 9_001]);
@@ -380,7 +384,7 @@ describe("the window's tie to the lab", () => {
       await loop.settled();
       const call = fake.connection.call.bind(fake.connection);
       if (piece !== undefined)
-        fake.connection.call = (name, params) => ("at" in params ? piece() : call(name, params));
+        fake.connection.call = (name, params) => ("at" in params ? (piece() as never) : call(name, params));
       const sizes: number[] = [];
       const stop = labStore.subscribe(({ eventLog }) => sizes.push(eventLog.size));
       for (let id = 1; id <= 600; id += 6) {
