@@ -30,6 +30,13 @@ interface Loaded {
   readonly call: LabConnection["call"];
 }
 
+const callAt =
+  (url: string): Loaded["call"] =>
+  async (name, params) => {
+    const lab = await connectToLab(url, (...args) => new WebSocket(...args));
+    return lab.call(name, params).finally(() => lab.close());
+  };
+
 async function underLoad<Result>(
   entry: string,
   isBusy: boolean,
@@ -38,10 +45,7 @@ async function underLoad<Result>(
   let result: Result | undefined;
   const run = (url: string) =>
     withPage(url, async (page) => {
-      const call: Loaded["call"] = async (name, params) => {
-        const lab = await connectToLab(url, (...args) => new WebSocket(...args));
-        return lab.call(name, params).finally(() => lab.close());
-      };
+      const call = callAt(url);
       await call("load.set", { running: true, opsPerSecond: 500, to: "all" });
       const spinners = Array.from({ length: isBusy ? 2 : 0 }, () =>
         spawn(process.execPath, ["-e", "for (;;);"]),

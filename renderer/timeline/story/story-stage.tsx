@@ -75,12 +75,12 @@ function useStage({
 }: Pick<StageProps, "element" | "setView" | "edits" | "ref">) {
   const [hover, setHover] = useState<Hover | null>(null);
   const [clicked, setClicked] = useState<Clicked | null>(null);
-  const shown = useRef<Scene | null>(null);
-  const menu = useRef<StageProps["onContextMenu"] | null>(null);
+  const shownRef = useRef<Scene | null>(null);
+  const menuRef = useRef<StageProps["onContextMenu"] | null>(null);
   useEffect(() => () => useShownStory.setState(noStory), []);
 
   const stage = useMemo(
-    (): Stage => ({ scene: () => shown.current, setView, focus: () => element.current?.focus() }),
+    (): Stage => ({ scene: () => shownRef.current, setView, focus: () => element.current?.focus() }),
     [element, setView],
   );
   useImperativeHandle(ref, () => handleOf(stage), [stage]);
@@ -88,14 +88,14 @@ function useStage({
     () =>
       attachGestures(element.current!, stage, {
         edits,
-        onContextMenu: (target) => menu.current?.(target),
+        onContextMenu: (target) => menuRef.current?.(target),
         onWaiting: (id, x, y) => setClicked({ id, x, y }),
         onHover: (event, x, y) =>
           setHover((before) => (event === null ? null : before?.event === event ? before : { event, x, y })),
       }),
     [element, stage, edits],
   );
-  return { stage, shown, menu, hover, clicked, setClicked };
+  return { stage, shownRef, menuRef, hover, clicked, setClicked };
 }
 
 export function StoryStage({
@@ -112,9 +112,9 @@ export function StoryStage({
 }: StageProps) {
   const [selected, until] = [useLab(selectedId), useLab((state) => state.cursor)];
   const isByHand = useByHand(({ choosing }) => choosing !== null);
-  const { stage, shown, menu, hover, clicked, setClicked } = useStage({ element, setView, edits, ref });
+  const { stage, shownRef, menuRef, hover, clicked, setClicked } = useStage({ element, setView, edits, ref });
   useLayoutEffect(() => {
-    [shown.current, menu.current] = [scene, onContextMenu];
+    [shownRef.current, menuRef.current] = [scene, onContextMenu];
   });
   useLayoutEffect(
     () => useShownStory.setState({ story, about, span: scene && spanOf(scene) }),

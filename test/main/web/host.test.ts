@@ -270,7 +270,7 @@ describe("the browser host", () => {
     onTestFinished(() => connection.close());
     const states: boolean[] = [];
     connection.onConnected((connected) => states.push(connected));
-    const put = connection.call("data.put", { node: "node-1", key: "k", value: "x".repeat(9e6) } as never);
+    const put = connection.call("data.put", { node: "node-1", key: "k", value: "x".repeat(9e6) });
     await expect(put).rejects.toMatchObject({
       code: "bad_input",
       definite: true,

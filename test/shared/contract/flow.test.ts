@@ -19,7 +19,7 @@ function setUp({ isWindow = true } = {}) {
   return {
     sent,
     /** A batch in each 100 ms. */
-    run(ms: number, size: number, session = "s") {
+    run: (ms: number, size: number, session = "s") => {
       for (const end = now + ms; now < end; now += 100) {
         const first = (last.get(session) ?? 0) + 1;
         last.set(session, first + size - 1);
@@ -28,7 +28,7 @@ function setUp({ isWindow = true } = {}) {
       }
     },
     /** Returns what the acknowledgement releases. */
-    acknowledge() {
+    acknowledge: () => {
       sent.length = 0;
       flow.acknowledge(seq);
       return sent;

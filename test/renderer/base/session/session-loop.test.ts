@@ -24,6 +24,9 @@ const first = labStore.getInitialState();
 const idsShown = () => labStore.getState().eventLog.all.map((event) => event.id);
 const spanShown = () => [idsShown()[0], idsShown().at(-1)];
 
+const reads = ({ calls }: ReturnType<typeof createFakeLab>) =>
+  calls.filter(({ name }) => name === "events.page" || name === "events.piece");
+
 const loops: SessionLoop[] = [];
 
 async function start(recorded = 3, memory?: PageMemory) {
@@ -225,8 +228,6 @@ describe("the window's tie to the lab", () => {
       };
       return { ...lab, skip };
     }
-    const reads = ({ calls }: ReturnType<typeof createFakeLab>) =>
-      calls.filter(({ name }) => name === "events.page" || name === "events.piece");
 
     it("shows the present, with the same key and numbering, and reads no past", async () => {
       const { fake, skip } = await startShort();
