@@ -40,6 +40,8 @@ const usualDelayMs = 2_000;
  */
 const delayMsMax = 60_000;
 const delayDecay = 0.8;
+/** A window must take in the present at once, so it has about this many events at most, whatever the delay. */
+const presentEventsMax = 40_000;
 /** Number of events between two keyframes that are kept. A jump to any moment reads about this many. */
 const usualInterval = 1_000;
 /** In a busy session, a keyframe is due after so many events, although more have become certain at once. */
@@ -121,7 +123,7 @@ export class Keyframes {
 
   /** The present: the newest state, and the events since. */
   newest(): { readonly start: PieceStart & { readonly opening: Opening }; readonly events: RecordedEvent[] } {
-    if (this.#recent.length > 0) this.#settle();
+    if (this.#recent.length > 0) this.#settle(this.#unsettled.at(-presentEventsMax)?.at);
     const { keyframe, opening, lasting } = this.#now(this.#recent[0]?.id ?? this.#after.id + 1);
     return { start: { keyframe, opening: { ...opening, lasting: lasting() } }, events: [...this.#recent] };
   }
@@ -157,8 +159,8 @@ export class Keyframes {
     for (const kept of this.#kept) yield this.#startOf(kept);
   }
 
-  #settle(): void {
-    const until = this.#newest - this.#delayMs;
+  #settle(atLeastUntil: TimeMs = Number.NEGATIVE_INFINITY): void {
+    const until = Math.max(this.#newest - this.#delayMs, atLeastUntil);
     const [oldest] = this.#unsettled;
     // An event that comes very late is folded when it arrives. The states kept for later moments lack it.
     const isLate = oldest !== undefined && oldest.at < until && timeOrder(oldest, this.#after) <= 0;

@@ -34,3 +34,12 @@ it("limits the total size of the keyframes, and their number", () => {
   expect(sum(sizesOf(new Keyframes({ spill: memorySpill(charsMax) })))).toBeLessThan(charsMax);
   expect(sizesOf(new Keyframes({ keptMax: 4 })).length).toBeOneOf([2, 3, 4]);
 });
+
+it("has a present that fits into a window, however many events are not certain yet", () => {
+  const keyframes = new Keyframes({ delayMs: 60_000 });
+  const all = new Traffic(0, 4_000).next(50_000).map((event, index) => ({ ...event, id: index + 1 }));
+  keyframes.take(all);
+  const { start, events } = keyframes.newest();
+  expect(events.length).toBeLessThan(41_000);
+  expect([events[0]!.id, events.at(-1)!.id]).toEqual([start.keyframe.from, all.length]);
+});
