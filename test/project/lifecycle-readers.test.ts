@@ -13,6 +13,8 @@ const allowed = [
   "main/lab/cluster.ts",
   "main/lab/processes/supervisor.ts",
   "shared/trace/words/lab-sentences.ts",
+  // It writes the events that a picture lacks, for the model to read.
+  "renderer/base/present.ts",
   // Claims, judges and the runner of scenarios are independent of the model on purpose.
   "shared/explain/claims/conditions.ts",
   "shared/kinds/algorithm/properties.ts",
