@@ -148,6 +148,9 @@ describe("the views that came after 0.10.1", () => {
 
   it("attribute no time to disks or zones whose delays real nodes did not record", () => {
     const parts = timesIn(opened(real)).flatMap(({ attempts }) => attempts.flatMap((each) => each.parts));
-    expect(new Set(parts.map(({ kind }) => kind))).toEqual(new Set(["other", "missing", "backoff", "pause"]));
+    // A wait before a retry is the lab's as far as it exceeds the recorded setting.
+    expect(new Set(parts.map(({ kind }) => kind))).toEqual(
+      new Set(["other", "missing", "backoff", "late-lab", "pause"]),
+    );
   });
 });
