@@ -2,7 +2,12 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { eventually } from "../../eventually.ts";
 import { createConnection, type FrameChannel, type Schedule } from "../../../shared/contract/client.ts";
-import type { CommandName, LabConnection, LabEvents } from "../../../shared/contract/contract.ts";
+import {
+  type CommandName,
+  type LabConnection,
+  type LabEvents,
+  withoutCluster,
+} from "../../../shared/contract/contract.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { type TestLab, testLab } from "./test-lab.ts";
 
@@ -136,9 +141,7 @@ export function contractSuite(name: string, open: (lab: TestLab) => Promise<Tran
     });
 
     it("lets answers and states overtake the events that a window has no time for", async () => {
-      await closeWindow();
-      isGone = false;
-      transport = await open(lab);
+      await answered();
       connection = createConnection(transport.channel, { schedule: timers.schedule, acknowledges: true });
       const processed = Promise.withResolvers<void>();
       const seen: (number | string)[] = [];
@@ -146,11 +149,12 @@ export function contractSuite(name: string, open: (lab: TestLab) => Promise<Tran
       connection.on("state", () => seen.push("state"));
       await answered();
       for (let batch = 0; batch < 7; batch++) lab.emit("events", batchOf(batch));
-      lab.emit("state", {} as LabEvents["state"]);
+      lab.emit("state", withoutCluster as LabEvents["state"]);
       await answered();
       expect(seen).toEqual([1_000, 2_000, 3_000, 4_000, "state"]);
       processed.resolve();
       await eventually(() => expect(seen.slice(5)).toEqual([5_000, 6_000, 7_000]));
+      await answered();
     });
 
     it("delivers an event to each listener of its name until that one unsubscribes", async () => {
