@@ -17,7 +17,7 @@ function restarted(stored: StoredPurges) {
   const purges = new PurgeHistory(store.purgedKeys, stored);
   const oldCopy = new OldCopy({
     node: a,
-    config: replicationDefaults,
+    config: { ...replicationDefaults, n: 3, r: 2, w: 2, requestTimeout: 1_000 },
     store,
     purges,
     mayBeOld: true,
