@@ -37,8 +37,8 @@ export function useTitleField(): TitleField {
 }
 
 /**
- * While slides are being made, a submission waits. It then takes place with the choices of that moment, unless there
- * are no slides after all, or the dialog was closed.
+ * While slides are being made, a submission waits. It then uses the choices of that moment. It is dropped if no slide
+ * was made, or if the dialog was closed.
  */
 export function useSubmitAfterSlides(submit: (() => void) | null): {
   readonly submit: (() => void) | null;

@@ -38,8 +38,8 @@ const stderrCharsMax = 4096;
 const freezeMs = 5_000;
 
 /**
- * Nearly all that a node allocates at its start survives, and V8 would copy it several times while the young generation
- * grows to this size. Most other flags of V8 would make Node compile its own modules from their source.
+ * Nearly all that a node allocates at its start survives, and the garbage collector would copy it several times while
+ * the young generation grows to this size. Most other engine flags would make Node compile its own modules from their source.
  */
 const engineFlags: readonly string[] = ["--min-semi-space-size=8"];
 

@@ -44,7 +44,7 @@ export class Recording {
     return id === undefined ? undefined : this.#byId.get(id);
   }
 
-  /** The events between two others that have one of the names. What is absent is no condition. */
+  /** The events between two others that have one of the names. An undefined argument sets no limit. */
   between(
     from: RecordedEvent | undefined,
     to: RecordedEvent | undefined,
