@@ -20,11 +20,11 @@ import { importGrowth } from "./import.ts";
 import { joinedLab } from "./joined-lab.ts";
 import { labHeap } from "./lab-heap.ts";
 import { fullFlush, logAppend, logAppendGroup, logAppendSync, logReplay, logValidate } from "./log.ts";
+import { longLoad } from "./long-load.ts";
 import { busy, calm, detectKill, formFive } from "./membership.ts";
 import { merkle, merkleUpdate } from "./merkle.ts";
-import { killDrawn, pageHeap, pictureAgeBusy, pictureAgeQuiet } from "./overload.ts";
+import { killDrawn, pictureAgeBusy } from "./overload.ts";
 import { htmlPage } from "./page.ts";
-import { pageCpu } from "./page-cpu.ts";
 import { reportPage } from "./report-page.ts";
 import { proofs } from "./proofs.ts";
 import { programLatency, programMessages } from "./program.ts";
@@ -130,10 +130,8 @@ const longBenches: Record<string, () => Promise<void>> = {
   "busy-10min": busy,
   "faults-30min": faults,
   "kill-drawn": killDrawn,
-  "picture-age": pictureAgeQuiet,
+  "long-load": longLoad,
   "picture-age-busy": pictureAgeBusy,
-  "page-heap": pageHeap,
-  "page-cpu": pageCpu,
   "open-10-million": tenMillion,
   "live-5000-10min": liveTenMinutes,
   "four-hours": fourHours,

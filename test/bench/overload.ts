@@ -1,6 +1,6 @@
 /**
- * The window under the highest load of three real nodes: how soon a kill is drawn, how old the picture gets, and the
- * page's heap. With `BASE=DIR`, a built checkout of the last release takes its turn after each run.
+ * The window under the highest load of three real nodes: how soon a kill is drawn, and how old the picture gets.
+ * With `BASE=DIR`, a built checkout of the last release takes its turn after each run.
  *
  * `CONSISTENCY=strong` uses Raft. `MINUTES` shortens the long runs.
  */
@@ -13,7 +13,6 @@ import { connectToLab } from "../../main/web/connect.ts";
 import type { LabConnection } from "../../shared/contract/contract.ts";
 import { cliEntry } from "../entries.ts";
 import { withShownLab } from "../shown-lab.ts";
-import { PageMeter } from "./page-meter.ts";
 import { median, percentile, report } from "./report.ts";
 import { withPage } from "./window.ts";
 
@@ -21,10 +20,10 @@ const { BASE, CONSISTENCY = "eventual", MINUTES = "10" } = process.env;
 const baseEntry = BASE === undefined ? null : resolve(BASE, "main/start.mjs");
 const warmUpMs = 20_000;
 const kills = 5;
-/** A kill that is not drawn by then counts as this. */
+/** A kill that is not drawn by then counts as this, and a picture of this age ends its run. */
 const giveUpMs = 30_000;
 
-interface Loaded {
+export interface Loaded {
   readonly page: Page;
   /** Sends one command. A connection that stayed open would cost the lab as much as a second window. */
   readonly call: LabConnection["call"];
@@ -126,7 +125,7 @@ export async function killDrawn(): Promise<void> {
 }
 
 /** Every 100 ms, how old the newest event of a node was that the page had until then. */
-async function sampleAges({ page, call }: Loaded) {
+export async function sampleAges({ page, call }: Loaded) {
   const watch = await page.evaluateHandle(() => {
     const seen = { ages: [] as number[], skips: 0, heldMax: 0 };
     let [newestAt, lastId] = [Date.now(), 0];
@@ -140,52 +139,40 @@ async function sampleAges({ page, call }: Loaded) {
     }, 100);
     return seen;
   });
-  await wait(Number(MINUTES) * 60_000);
+  const start = performance.now();
+  const minutesOf = () => Math.round((performance.now() - start) / 6_000) / 10;
+  do await wait(6_000);
+  while (minutesOf() < Number(MINUTES) && (await watch.evaluate(({ ages }) => ages.at(-1)!)) < giveUpMs);
+  const minutes = minutesOf();
   const { session, load } = await call("lab.state", {});
   const { ages, ...seen } = await watch.jsonValue();
   const [p50ms, p99ms, worst] = [0.5, 0.99, 1].map((share) => Math.round(percentile(ages, share)));
-  return { worst: worst!, p50ms, p99ms, ...seen, events: session.events, requests: load.ok + load.failed };
+  return {
+    worst: worst!,
+    minutes,
+    p50ms,
+    p99ms,
+    ...seen,
+    events: session.events,
+    requests: load.ok + load.failed,
+  };
 }
 
-const pictureAge = (isBusy: boolean) => async (): Promise<void> => {
-  const [{ worst, ...detail }, peer] = await inTurn(isBusy, sampleAges);
+type Ages = Awaited<ReturnType<typeof sampleAges>>;
+
+export function reportAges(bench: string, { worst, ...detail }: Ages, peer: Ages | undefined): void {
   report({
-    bench: isBusy ? "picture-age-busy" : "picture-age",
+    bench,
     value: worst,
     unit: "ms",
     target: 2_500,
     better: "lower",
     ...(peer && { peer: { name: "BASE", value: peer.worst } }),
-    detail: { minutes: Number(MINUTES), ...detail, ...(peer && { peerDetail: peer }) },
+    detail: { ...detail, ...(peer && { peerDetail: peer }) },
   });
-};
-export const [pictureAgeQuiet, pictureAgeBusy] = [pictureAge(false), pictureAge(true)];
-
-/** The heap rises and falls as the older half leaves. So each figure is the peak of the 125,000 events before its count. */
-async function peakHeaps({ page, call }: Loaded): Promise<number[]> {
-  const meter = await PageMeter.of(page);
-  const recorded = async () => (await call("lab.state", {})).session.events;
-  const peaks: number[] = [];
-  for (const count of [300_000, 3_000_000]) {
-    while ((await recorded()) < count - 125_000) await wait(3_000);
-    const megabytes = [await meter.megabytes()];
-    while ((await recorded()) < count) megabytes.push(await wait(2_000).then(() => meter.megabytes()));
-    peaks.push(Math.max(...megabytes));
-  }
-  return peaks;
 }
 
-const growthOf = ([early, late]: readonly number[]): number => late! / early!;
-
-export async function pageHeap(): Promise<void> {
-  const [own, peer] = await inTurn(false, peakHeaps);
-  report({
-    bench: "page-heap",
-    value: growthOf(own),
-    unit: "times the heap at 300,000 events",
-    target: 1.2,
-    better: "lower",
-    ...(peer && { peer: { name: "BASE", value: growthOf(peer) } }),
-    detail: { megabytes: own, ...(peer && { peerMegabytes: peer }) },
-  });
+export async function pictureAgeBusy(): Promise<void> {
+  const [own, peer] = await inTurn(true, sampleAges);
+  reportAges("picture-age-busy", own, peer ?? undefined);
 }

@@ -1,15 +1,13 @@
 /**
  * The CPU time of the page for each event that it takes in, at the highest load, while *Requests* is shown below the
- * timeline. The target is half of that of `BASE`. See ./overload.ts for that variable and `CONSISTENCY`.
+ * timeline. The target is half of that of `BASE`.
  */
 import type { Page } from "playwright-core";
-import { viewTab } from "../renderer/shell/ways.ts";
-import { inTurn } from "./overload.ts";
 import { PageMeter } from "./page-meter.ts";
 import { report } from "./report.ts";
 
 /** Each measurement begins when the page has the event with this id. By the last one, it has released its oldest events. */
-const beginnings = { warm: 20_000, "100k": 100_000, "300k": 300_000 };
+const beginnings = { warm: 20_000, "100k": 100_000, "320k": 320_000 };
 const measuredEvents = 50_000;
 
 interface Progress {
@@ -35,9 +33,7 @@ async function follow(page: Page, isDone: (progress: Progress) => boolean): Prom
 }
 
 /** By name, in microseconds for each event: of all threads of the page's process, and of its main thread. */
-async function costsOf({ page }: { readonly page: Page }): Promise<Map<string, number>> {
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await viewTab(page, "Requests").click();
+export async function costsOf(page: Page): Promise<Map<string, number>> {
   const meter = await PageMeter.of(page);
   const spent = async () => ({ process: await meter.processMs(), thread: await meter.threadMs() });
   const costs = new Map<string, number>();
@@ -52,8 +48,7 @@ async function costsOf({ page }: { readonly page: Page }): Promise<Map<string, n
   return costs;
 }
 
-export async function pageCpu(): Promise<void> {
-  const [own, base] = await inTurn(false, costsOf);
+export function reportCosts(own: Map<string, number>, base: Map<string, number> | undefined): void {
   for (const [bench, value] of own) {
     const peer = base?.get(bench);
     report({
