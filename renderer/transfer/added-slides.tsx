@@ -36,22 +36,28 @@ export function useTitleField(): TitleField {
   return { field, save };
 }
 
+/** What added slides are to a format. They "decide" a web page, which has the whole recording without them. */
+export type SlidesRole = "decide" | "included";
+
 /**
- * While slides are being made, a submission waits. It then uses the choices of that moment. It is dropped if no slide
- * was made, or if the dialog was closed.
+ * While slides are being made, the submission of a format that takes them waits. It then uses the choices of that
+ * moment. It is dropped if the dialog was closed, or if the slides decide what is exported and none was made.
  */
-export function useSubmitAfterSlides(submit: (() => void) | null): {
+export function useSubmitAfterSlides(
+  submit: (() => void) | null,
+  role: SlidesRole | undefined,
+): {
   readonly submit: (() => void) | null;
   readonly isWaiting: boolean;
 } {
   const making = useMakingSlides();
   const [awaited, setAwaited] = useState<typeof making>();
   const isWaiting = making !== undefined && making === awaited;
-  const onEnd = useEffectEvent(() => allSlides().length > 0 && submit?.());
+  const onEnd = useEffectEvent(() => (role !== "decide" || allSlides().length > 0) && submit?.());
   useEffect(() => {
     if (awaited !== undefined && !isWaiting) onEnd();
   }, [awaited, isWaiting]);
-  if (making === undefined) return { submit, isWaiting };
+  if (!isWaiting && (making === undefined || role === undefined)) return { submit, isWaiting };
   return { submit: isWaiting ? null : () => setAwaited(making), isWaiting };
 }
 

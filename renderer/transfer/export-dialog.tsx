@@ -29,7 +29,7 @@ import { InputField, SelectField } from "../base/ui/field.tsx";
 import { FormDialog } from "../base/ui/form.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { hasWrittenSlides, useSlides } from "../slides/store.ts";
-import { AddedSlides, useSubmitAfterSlides, useTitleField } from "./added-slides.tsx";
+import { AddedSlides, type SlidesRole, useSubmitAfterSlides, useTitleField } from "./added-slides.tsx";
 import { EpisodeLoader } from "./episode-loader.tsx";
 import { copy, type Delivery, exportSession, save, savesLoad } from "./export.ts";
 import { hasEpisodes, type NamedPart, partsOf } from "./parts.ts";
@@ -63,6 +63,8 @@ interface Choices {
   readonly isLarge?: boolean;
   /** True if the title is asked for. */
   readonly takesTitle?: boolean;
+  /** Absent if the export has no added slides. */
+  readonly slidesRole?: SlidesRole | undefined;
   /** Null while there is nothing to export. */
   readonly run: (() => Promise<unknown>) | null;
 }
@@ -171,7 +173,7 @@ export function ExportDialog(request: ExportRequest) {
   };
   const { run, ...choices } = choicesOf();
   const submit = run && closing(async () => (await title.save()) && run());
-  const waiting = useSubmitAfterSlides(submit);
+  const waiting = useSubmitAfterSlides(submit, choices.slidesRole);
   return (
     <FormDialog
       title="Export"
@@ -233,6 +235,7 @@ function useEpisodeChoices(row: string | undefined): (format: FormatName, wish: 
       ),
       isLarge: true,
       takesTitle: row === undefined && !isWritten,
+      slidesRole: row === undefined ? "included" : undefined,
     };
   };
 }
@@ -282,6 +285,7 @@ function useSlideChoices({ isAwaited, onAsk }: AskedSlides): (format: PictureFor
     ),
     isLarge: added.length > 0 || isAwaited,
     takesTitle: isAdded,
+    slidesRole: "decide",
     fields: (slides.length > 0 || isAwaited) && (
       <>
         <SelectField
@@ -385,11 +389,20 @@ function useEventChoices(
     );
     const run = () =>
       exportSession(format, part, save, { widthCm, ...(offersWhole && { wholeRecording: isWhole }) });
-    if (format !== "html" || isWritten) return { run, fields, actions };
+    if (format !== "html" || isWritten)
+      return { run, fields, actions, slidesRole: holdsSlides ? "included" : undefined };
     const below = (
       <AddedSlides onAsk={onAsk}>Without slides, the page starts from what is on screen.</AddedSlides>
     );
-    return { run, fields, actions, below, isLarge: hasSlides || isAwaited, takesTitle: true };
+    return {
+      run,
+      fields,
+      actions,
+      below,
+      isLarge: hasSlides || isAwaited,
+      takesTitle: true,
+      slidesRole: "decide",
+    };
   };
 }
 

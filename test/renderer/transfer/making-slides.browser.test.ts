@@ -34,6 +34,16 @@ it("says that it is making slides, and exports when it has them", async () => {
   await page.locator('[data-part="working"]').waitFor({ state: "detached" });
 });
 
+it("exports a format without slides meanwhile", async () => {
+  const { page } = real;
+  const finish = await suggestSlowly();
+  await page.getByRole("dialog").getByLabel("Format").selectOption("csv");
+  const { name } = await savedBy(page, () => click(page.getByRole("dialog"), "Export"));
+  expect(name).toMatch(/\.csv$/);
+  await click(page.locator('[data-part="working"]'), "Cancel");
+  finish();
+});
+
 it("keeps the sign when the dialog is closed, and makes no slides after its Cancel", async () => {
   const { page, running } = real;
   const sign = page.locator('[data-part="working"]');
