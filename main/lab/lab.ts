@@ -352,7 +352,9 @@ class RunningLab implements Lab {
     // Windows find the data directory by the path of the session.
     const path = join(this.#dataDir.sessions, "none");
     const session = { id: "", name: "", path, createdAt: 0, events: 0, bytes: 0, recording: false };
-    return { ...withoutCluster, version, pace, session, ...own };
+    const shortage = diskShortage(this.#options.dataDir);
+    const note = shortage?.isSevere === true && { note: shortage.text };
+    return { ...withoutCluster, version, pace, session: { ...session, ...note }, ...own };
   }
 
   /** Pushes the newest state now, or as soon as the last push is long enough ago. An urgent change does not wait. */

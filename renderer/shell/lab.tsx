@@ -53,8 +53,9 @@ export function Lab() {
   );
 }
 
-/** The lab without a cluster: it was started to show a recording. */
+/** The lab without a cluster: it was started to show a recording, or on a full disk. */
 function NoCluster() {
+  const obstacle = useLab(({ lab }) => lab?.session.note);
   const start = (
     <>
       <Button variant="primary" onClick={() => runCommand("cluster.new")}>
@@ -67,8 +68,8 @@ function NoCluster() {
   );
   return (
     <EmptyState icon={Network} title="No cluster is running" action={start}>
-      Start one to write to it, break it, and see what caused what. Recordings and lessons do not need a
-      cluster.
+      {obstacle ??
+        "Start one to write to it, break it, and see what caused what. Recordings and lessons do not need a cluster."}
     </EmptyState>
   );
 }

@@ -66,6 +66,8 @@ it("starts without a cluster on a full disk, excludes a second lab, and deletes"
   const [notices, connection] = [noticesOf(lab), connectable(lab).connect()];
   await lab.begin();
   expect(notices).toEqual([expect.stringMatching(/^No cluster was started.* 0 B/)]);
+  // A window that opens later has missed the notice.
+  expect((await connection.call("lab.state", {})).session.note).toMatch(/has only 0 B free/);
   expect(() => new DataDir(dataDir)).toThrow("Another lab is running");
   onTestFinished(announce(dataDir, "http://127.0.0.1:1/"));
   expect(existsSync(join(dataDir, "running.json"))).toBe(false);
