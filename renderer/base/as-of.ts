@@ -9,10 +9,10 @@ const lagMs = 2_000;
 
 /** Why the picture does not show the present; null if it does, or if it is that of a finished recording. */
 export function whyBehind(state: LabStore): string | null {
-  const { connected, isLabFrozen, isLagging } = state;
+  const { connected, isLabSilent, isLagging } = state;
   if (!isGoingOn(state)) return null;
   if (connected === "lost" || connected === "refused") return "offline";
-  if (isLabFrozen) return "no response";
+  if (isLabSilent) return "no response";
   const lab = liveLab(state);
   if (lab === null) return null;
   return !lab.session.recording ? "not recording" : isLagging ? "catching up" : null;

@@ -25,7 +25,6 @@ import { isKindPlace, type PlaceName } from "./places.ts";
 import { firstPrefs, type Prefs, type Theme } from "./prefs.ts";
 import { isPageRun } from "./session/page-runs.ts";
 import { showToast } from "./toasts.ts";
-import { whileWorking } from "./working.ts";
 import type { ViewId } from "./view.ts";
 
 export type Selection =
@@ -77,6 +76,8 @@ export interface LabStore extends Prefs {
   readonly connected: "connecting" | "open" | "lost" | "refused";
   /** The lab has not answered for some seconds, although no connection was lost. */
   readonly isLabFrozen: boolean;
+  /** The same for so short a time that only the age of the picture is shown. */
+  readonly isLabSilent: boolean;
   /** The shown events lack some that the lab recorded seconds ago (./as-of.ts). */
   readonly isLagging: boolean;
   readonly connection: LabConnection | null;
@@ -292,6 +293,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   ...emptyHistory(),
   connected: "connecting",
   isLabFrozen: false,
+  isLabSilent: false,
   isLagging: false,
   connection: null,
   files: null,
@@ -442,7 +444,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
     const preparing = get().prepareFor(command);
     if (preparing !== null && !(await preparing)) return undefined;
     try {
-      return await whileWorking(connection.call(command, params));
+      return await connection.call(command, params);
     } catch (error) {
       showToast({ level: "error", text: messageOf(error) });
       return undefined;

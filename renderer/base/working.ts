@@ -1,6 +1,6 @@
 /**
- * The work that the user is waiting for. Every command of the window, and every command that the store sends to the lab,
- * counts as work until it has ended. ./ui/work-sign.tsx shows it.
+ * The work that the user is waiting for. Every command of the window, and every command to the lab
+ * (./session/counted-work.ts), counts as work until it has ended. ./ui/work-sign.tsx shows it.
  */
 import { create } from "zustand";
 import { beforeNextFrame } from "./next-frame.ts";
@@ -9,6 +9,7 @@ export interface Task {
   /** For example "Making slides…". Without it, the sign is only a bar. */
   readonly title?: string;
   readonly cancel?: () => void;
+  readonly makesSlides?: true;
 }
 
 export const useWorking = create<{ readonly tasks: readonly Task[] }>()(() => ({ tasks: [] }));

@@ -12,6 +12,7 @@ import { pageStorage } from "../base/host/page-storage.ts";
 import { releaseFocusAfterClicks } from "../base/pointer-focus.ts";
 import { loadPrefs, prefsOf, samePrefs, savePrefs } from "../base/prefs.ts";
 import { withPageRuns } from "../base/session/page-runs.ts";
+import { withCountedWork } from "../base/session/counted-work.ts";
 import { watchLab } from "../base/session/lab-watch.ts";
 import { withRepeatedReads } from "../base/session/repeated-reads.ts";
 import { startSessionLoop } from "../base/session/session-loop.ts";
@@ -40,7 +41,7 @@ export function startWindow(connection: LabConnection, files: Files | null): voi
   document.addEventListener("keydown", handleKey);
   releaseFocusAfterClicks();
   for (const { start } of kinds) start?.();
-  exposeIdle(startSessionLoop(withPageRuns(withRepeatedReads(connection)), files));
+  exposeIdle(startSessionLoop(withCountedWork(withPageRuns(withRepeatedReads(connection))), files));
   const { isPage, isSite } = labStore.getState();
   // These two follow their own addresses.
   if (!isPage && !isSite) followBrowserHistory();

@@ -6,12 +6,16 @@
 import type { LabConnection } from "../../../shared/contract/contract.ts";
 import { labStore } from "../store.ts";
 
-const tickMs = 1_000;
+const tickMs = 500;
 const askEveryTicks = 2;
-const frozenAfterTicks = 5;
+const silentAfterTicks = 5;
+const frozenAfterTicks = 10;
 
-function setFrozen(isLabFrozen: boolean): void {
-  if (labStore.getState().isLabFrozen !== isLabFrozen) labStore.setState({ isLabFrozen });
+function judge(quietTicks: number): void {
+  const [isLabSilent, isLabFrozen] = [quietTicks >= silentAfterTicks, quietTicks >= frozenAfterTicks];
+  const before = labStore.getState();
+  if (before.isLabSilent !== isLabSilent || before.isLabFrozen !== isLabFrozen)
+    labStore.setState({ isLabSilent, isLabFrozen });
 }
 
 /** Returns the function that stops watching. */
@@ -20,7 +24,7 @@ export function watchLab(connection: LabConnection): () => void {
   let isAsking = false;
   const heard = () => {
     quietTicks = 0;
-    setFrozen(false);
+    judge(quietTicks);
   };
   const ask = async () => {
     isAsking = true;
@@ -31,7 +35,7 @@ export function watchLab(connection: LabConnection): () => void {
   const timer = setInterval(() => {
     const { connected } = labStore.getState();
     quietTicks = connected === "open" || connected === "connecting" ? quietTicks + 1 : 0;
-    setFrozen(quietTicks >= frozenAfterTicks);
+    judge(quietTicks);
     if (quietTicks >= askEveryTicks && !isAsking) void ask();
   }, tickMs);
   const stops = [() => clearInterval(timer), connection.on("state", heard), connection.on("events", heard)];

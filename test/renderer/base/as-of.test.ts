@@ -69,7 +69,7 @@ it("is not behind a quiet cluster, even when the state tells of its next event f
 it.each<[string, Partial<LabStore>]>([
   ["not recording", { lab: stateOf(3, sessionOf("live", { events: 32, recording: false })) }],
   ["offline", { connected: "lost" }],
-  ["no response", { isLabFrozen: true }],
+  ["no response", { isLabSilent: true }],
 ])("says the time of the newest event, and %s", (why, change) => {
   draw(32);
   labStore.setState(change);

@@ -26,10 +26,13 @@ it("tells a frozen lab from a quiet one, and notices when it goes on", async () 
   expect(await isFrozenAfter(20_000)).toBe(false);
   const answer = Promise.withResolvers<unknown>();
   fake.answers["lab.state"] = () => answer.promise as never;
-  expect(await isFrozenAfter(4_000)).toBe(false);
-  expect(await isFrozenAfter(1_000)).toBe(true);
+  expect(labStore.getState().isLabSilent).toBe(false);
+  expect(await isFrozenAfter(2_500)).toBe(false);
+  expect(labStore.getState().isLabSilent).toBe(true);
+  expect(await isFrozenAfter(2_500)).toBe(true);
   answer.resolve(fake.state);
   expect(await isFrozenAfter(0)).toBe(false);
+  expect(labStore.getState().isLabSilent).toBe(false);
 });
 
 it("notices a lab that has never answered, and leaves a lost connection to its own message", async () => {
