@@ -281,6 +281,7 @@ export class Cluster implements LabCluster {
         .map((state) => (this.isJoined ? { ...state, refusals: refusalsOf(backend, state.id) } : state)),
       links: this.#links.list(),
       partition: this.#links.partition,
+      standingActs: this.recorder.standing.acts,
       load: this.tempo.load,
       ...(this.tempo.capacity !== null && { capacity: this.tempo.capacity }),
       ...(this.hand !== null && { byHand: this.hand.state }),

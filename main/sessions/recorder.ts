@@ -15,6 +15,7 @@
  */
 import { messageOf } from "../../shared/text/phrases.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../../shared/events/event.ts";
+import { StandingActs } from "../../shared/trace/faults/standing.ts";
 import { now } from "../time.ts";
 import type { LabEventDetails } from "../../shared/events/names.ts";
 import type { SessionFile } from "./file.ts";
@@ -59,6 +60,8 @@ interface LeftOut {
 }
 
 export class Recorder {
+  /** It follows the lab's acts also while they cannot be written. */
+  readonly standing = new StandingActs();
   readonly #options: RecorderOptions;
   readonly #waitingMax: number;
   readonly #life = Math.floor(now());
@@ -149,7 +152,9 @@ export class Recorder {
       detail: detail as NonNullable<TraceEvent["detail"]>,
     });
     // Nothing follows from the end of a request, and a load has many.
-    if (name !== "request-ended" && name !== "client-request") this.flush();
+    if (name === "request-ended" || name === "client-request") return;
+    this.standing.take(name, detail);
+    this.flush();
   }
 
   flush(): void {

@@ -1,10 +1,10 @@
 /** Performs actions and builds menus of them. */
 import { featuresNeededBy } from "../../shared/contract/needs.ts";
 import type { Ability } from "../../shared/node/features.ts";
-import { standingFaults } from "../../shared/trace/faults/in-force.ts";
 import { confirm } from "../base/ask.ts";
 import { choiceMoment, choiceProblem, labAtChoice } from "../base/demonstration.ts";
 import { refusalOf } from "../base/joined.ts";
+import { faultsIn } from "../base/present.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
@@ -13,11 +13,11 @@ import { type Action, actionsFor, type Call, type Lab, refusalOfCalls, type Targ
 
 export const noLab: Lab = { nodes: [], links: [] };
 
-/** What decides which actions are possible at the next choice. Only the events tell of the faults of disks and clocks. */
+/** What decides which actions are possible at the next choice. */
 export function labOf(state: LabStore): Lab {
   const lab = labAtChoice(state);
   if (lab === null) return noLab;
-  const faults = standingFaults(state.eventLog, choiceMoment(state));
+  const faults = faultsIn(state, choiceMoment(state));
   const wrongClocks = faults.flatMap((fault) => (fault.kind === "clock" ? [fault.node] : []));
   return { ...lab, wrongClocks, choiceProblem: choiceProblem(state) };
 }

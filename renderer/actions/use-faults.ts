@@ -1,11 +1,9 @@
 /** The faults in force at the cursor, for views. */
 import { useMemo } from "react";
 import type { Fault } from "../../shared/trace/faults/in-force.ts";
-import { modelAt, type SessionModel } from "../../shared/trace/state/model.ts";
+import { modelAt } from "../../shared/trace/state/model.ts";
 import { faultsIn } from "../base/present.ts";
 import { type LabStore, labStore, useLab } from "../base/store.ts";
-import { useAtCursor } from "../base/use-steady-model.ts";
-import { faultsInForce, wrongClocksAt } from "../../shared/pictures/cluster/node-faults.ts";
 import { type ShownFault, withZoneFaults } from "./zone-faults.ts";
 
 const isStop = (fault: Fault): boolean => fault.kind === "process" && fault.status === "stopped";
@@ -28,11 +26,3 @@ export function useShownFaults(): readonly ShownFault[] {
   const state = labStore.getState();
   return withZoneFaults(faults, state, state.cursor);
 }
-
-/** The active faults of each node's disk at the moment of the cursor. */
-export const useDiskFaults = (model: SessionModel): ReadonlyMap<string, readonly string[]> =>
-  useAtCursor(({ eventLog, cursor }) => faultsInForce(eventLog, cursor), [model]);
-
-/** By node, at the moment of the cursor: "clock 5 s ahead". */
-export const useWrongClocks = (model: SessionModel): ReadonlyMap<string, string> =>
-  useAtCursor(({ eventLog, cursor }) => wrongClocksAt(eventLog, cursor), [model]);

@@ -1,13 +1,13 @@
 /**
- * The cluster as views show it. In the present, processes, links and the load are as the lab's state has them, because
+ * The cluster as views show it. In the present, processes, faults and the load are as the lab's state has them, because
  * events may lag or not be recorded at all.
  *
  * What the events lack is expressed as the lab's acts that would bring it about. So the model and the fault intervals
  * draw their usual conclusions, such as that a dead node has no beliefs and leads no group.
  */
 import type { LabState, NodeState } from "../../shared/contract/contract.ts";
-import { restingLink } from "../../shared/contract/state.ts";
-import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
+import { type LabAct, restingLink } from "../../shared/contract/state.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import { faultsOf } from "../../shared/lab/network/link.ts";
 import { pairName } from "../../shared/lab/network/partition.ts";
@@ -15,38 +15,39 @@ import { Cache, memoise, oncePer } from "../../shared/memoise.ts";
 import { isSameJson } from "../../shared/text/canonical.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { type Fault, listFaults, periodsOf, standingFaults } from "../../shared/trace/faults/in-force.ts";
-import { type FaultModel, faultModelOf } from "../../shared/trace/faults/intervals.ts";
+import { type FaultModel, faultModelOf, isSetting } from "../../shared/trace/faults/intervals.ts";
 import { foldNetwork, type NetworkState } from "../../shared/trace/faults/network.ts";
 import { exitEvent, isDown, type ModelNodeStatus } from "../../shared/trace/faults/processes.ts";
+import { eventOfAct, intervalsOfActs } from "../../shared/trace/faults/standing.ts";
 import { modelAfter, modelAt, type SessionModel } from "../../shared/trace/state/model.ts";
 import type { LabStore } from "./store.ts";
 
 type Shown = Pick<LabStore, "eventLog" | "lab" | "mode" | "session">;
-type Act = { readonly name: string; readonly detail: object };
 
 /** The lab's state, if the shown events are the newest ones of its session. */
 export const liveLab = ({ eventLog, lab, mode, session }: Shown): LabState | null =>
   mode.kind === "live" && lab?.session.id === session && eventLog.wholeTo === null ? lab : null;
 
-const situationOf = memoise(({ nodes, partition, links, load }: LabState) =>
+const situationOf = memoise(({ nodes, partition, links, standingActs, load }: LabState) =>
   JSON.stringify([
     nodes.map(({ id, status }) => [id, status]),
     partition,
     links.map(({ settings }) => settings),
+    standingActs,
     [load.running, load.opsPerSecond],
   ]),
 );
 
-/** Whether a process, a link or the load has changed, and not just a count. Views show that without a delay. */
+/** Whether a process, a fault or the load has changed, and not just a count. Views show that without a delay. */
 export const hasSituationChanged = ({ lab }: Shown, { lab: before }: Shown): boolean =>
   lab !== before && (lab === null || before === null || situationOf(lab) !== situationOf(before));
 
-function processActs(state: NodeState, recorded: ModelNodeStatus | undefined): Act[] {
+function processActs(state: NodeState, recorded: ModelNodeStatus | undefined): LabAct[] {
   const { id: node, status, address, pid, life, clockStore } = state;
   // The lab's state has no word for these two ends, and the events none for a stop in progress.
   const isFiner = recorded === "leave failed" || recorded === "removed";
   if (status === recorded || status === "stopping" || (isFiner && isDown(status))) return [];
-  const act = (name: string, more: object = {}): Act => ({ name, detail: { node, ...more } });
+  const act = (name: string, more: object = {}): LabAct => ({ name, detail: { node, ...more } });
   const acts = {
     starting: [act("restart")],
     running: [act("node-started", { pid, life, clockStore })],
@@ -60,7 +61,11 @@ function processActs(state: NodeState, recorded: ModelNodeStatus | undefined): A
 }
 
 /** In the order in which they must be folded. `network` is changed by each before the next is chosen. */
-function* actsUntil(lab: LabState, statuses: FaultModel["statuses"], network: NetworkState): Generator<Act> {
+function* actsUntil(
+  lab: LabState,
+  statuses: FaultModel["statuses"],
+  network: NetworkState,
+): Generator<LabAct> {
   for (const node of lab.nodes) yield* processActs(node, statuses.get(node.id as NodeId));
   for (const [node, status] of statuses)
     if (status !== "removed" && !lab.nodes.some(({ id }) => id === node))
@@ -91,17 +96,19 @@ function unrecordedOf(eventLog: EventLog, recorded: FaultModel, lab: LabState): 
   const network = { ...recorded.network, links: new Map(recorded.network.links) };
   const events: RecordedEvent[] = [];
   for (const act of actsUntil(lab, recorded.statuses, network)) {
-    const [id, at] = [firstId + events.length, eventLog.last];
-    const event = { id, at, node: labLane, life: 0, seq: id, type: "local", op: "lab", clock: null, ...act };
-    events.push(event as RecordedEvent);
+    events.push(eventOfAct(act, firstId + events.length, eventLog.last));
     foldNetwork(network, events.at(-1)!);
   }
-  if (events.length === 0) return null;
-  const { intervals, statuses } = faultModelOf(eventLog, events);
+  const { intervals, statuses } = events.length === 0 ? recorded : faultModelOf(eventLog, events);
+  const period = periodsOf(intervals).at(-1)!;
+  const settings = lab.standingActs ? intervalsOfActs(lab.standingActs) : period.intervals.filter(isSetting);
+  const others = period.intervals.filter((interval) => !isSetting(interval));
+  const faults = listFaults({ ...period, intervals: [...others, ...settings] });
+  if (events.length === 0 && isSameJson(faults, listFaults(period))) return null;
   const halted = [...statuses].filter(
     ([node, status]) => status !== recorded.statuses.get(node) && (isDown(status) || status === "paused"),
   );
-  return { events, faults: listFaults(periodsOf(intervals).at(-1)!), halted: new Map(halted) };
+  return { events, faults, halted: new Map(halted) };
 }
 
 /** Above the id of any recorded event. */
@@ -123,8 +130,8 @@ function unrecordedIn(state: Shown, at: TimeMs | null): Unrecorded | null {
 
 /** The model at a moment; null for the present, or the end of a recording. */
 export function modelIn(state: Shown, at: TimeMs | null): SessionModel {
-  const unrecorded = unrecordedIn(state, at);
-  const model = unrecorded ? modelAfter(state.eventLog, unrecorded.events) : modelAt(state.eventLog, at);
+  const events = unrecordedIn(state, at)?.events ?? [];
+  const model = events.length > 0 ? modelAfter(state.eventLog, events) : modelAt(state.eventLog, at);
   const lab = at === null ? liveLab(state) : null;
   if (lab === null) return model;
   const load = { running: lab.load.running, opsPerSecond: lab.load.opsPerSecond };

@@ -6,7 +6,8 @@ import { duration } from "../../shared/text/time.ts";
 import { zoneMenu } from "../actions/zone-entries.ts";
 import { act, linkRefusal } from "../actions/act.ts";
 import { perspectiveItem } from "../actions/perspective.ts";
-import { useDiskFaults, useWrongClocks } from "../actions/use-faults.ts";
+import { diskFaultsOf, wrongClocksOf } from "../../shared/pictures/cluster/node-faults.ts";
+import { useFaults } from "../actions/use-faults.ts";
 import { colourOf } from "../base/colours.ts";
 import { useRefusal } from "../base/joined.ts";
 import { kindIn } from "../base/kind-views.ts";
@@ -95,10 +96,11 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   const held = useHeld(model.at);
   const { map } = kindIn(eventLog);
   const marksOf = map?.marksAt({ eventLog, at: model.at, upTo, held });
-  const wrongClocks = useWrongClocks(model);
+  const inForce = useFaults();
+  const wrongClocks = wrongClocksOf(inForce);
   const names = useNames(shownNodes(model));
   const zoneOf = useZonesOf(eventLog, names);
-  const nodes = factsOf(model, copies, useDiskFaults(model), seenBy).map((facts) => ({
+  const nodes = factsOf(model, copies, diskFaultsOf(inForce), seenBy).map((facts) => ({
     ...facts,
     zone: zoneOf.get(facts.node),
     wrongClock: wrongClocks.get(facts.node),

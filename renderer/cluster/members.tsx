@@ -17,7 +17,8 @@ import { Aloud } from "../base/ui/aloud.tsx";
 import { isSimulated, labStore, select, useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
-import { useDiskFaults } from "../actions/use-faults.ts";
+import { diskFaultsOf } from "../../shared/pictures/cluster/node-faults.ts";
+import { useFaults } from "../actions/use-faults.ts";
 import { agoText } from "../base/format.ts";
 import {
   doubtsAbout,
@@ -42,7 +43,7 @@ const icons: Record<MemberStatus, LucideIcon> = {
 export function Members() {
   const model = useSteadyModel(250);
   const nodes = shownNodes(model);
-  const diskFaults = useDiskFaults(model);
+  const diskFaults = diskFaultsOf(useFaults());
   const news = useNews(model);
   const areProcesses = useLab((state) => !isSimulated(state) && !isJoined(state.eventLog));
   if (nodes.length === 0 || model.beliefs.size === 0)

@@ -5,10 +5,11 @@ import { useSteadyModel } from "../base/use-steady-model.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { sentenceOf } from "../../shared/trace/words/sentences.ts";
 import { elapsed } from "../base/format.ts";
-import { faultsInForce } from "../../shared/pictures/cluster/node-faults.ts";
+import { diskFaultsOf } from "../../shared/pictures/cluster/node-faults.ts";
 import { NodeDiscs } from "./node-discs.tsx";
 import styles from "./storage.module.css";
 import { useChosenNode } from "./use-chosen-node.ts";
+import { standingFaults } from "../../shared/trace/faults/in-force.ts";
 import { storageEvents } from "../../shared/trace/faults/storage-events.ts";
 import { DiskEventsSource } from "./slide-source.ts";
 
@@ -26,7 +27,7 @@ export function RecordedStorage() {
       </EmptyState>
     );
   const events = storageEvents(eventLog, node, cursor);
-  const faults = faultsInForce(eventLog, cursor).get(node) ?? [];
+  const faults = diskFaultsOf(standingFaults(eventLog, cursor)).get(node) ?? [];
   return (
     <div className={styles["panel"]}>
       <div className={styles["bar"]}>

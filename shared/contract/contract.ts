@@ -38,6 +38,7 @@ import {
   type ClusterInfo,
   type KindInfo,
   linkSettingsSchema,
+  type LabAct,
   linkStateSchema,
   loadTargets,
   nodeIdSchema,
@@ -709,6 +710,8 @@ const labStateSchema = z.object({
 export type LabState = z.infer<typeof labStateSchema> & {
   /** Scenarios and hunts that run beside the cluster. */
   readonly studio: StudioState;
+  /** The acts that began the faults of disks, clocks and messages which are in force. Absent without a cluster. */
+  readonly standingActs?: readonly LabAct[];
   /** Present when the nodes are not processes. They have no ports and no files, and `pid` only says whether they run. */
   readonly isSimulated?: true;
   /** Present when `hand.set` can work on this cluster. It is null while messages and timers go by themselves. */

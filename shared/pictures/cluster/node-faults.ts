@@ -1,13 +1,12 @@
-/** The faults of the nodes' disks and clocks at a moment, in words. */
+/** The faults of the nodes' disks and clocks, in words. */
 import { describeDiskFaults } from "../../faults/describe-disk.ts";
 import type { Chip } from "../../faults/table.ts";
-import type { EventLog } from "../../trace/event-log.ts";
-import { standingFaults } from "../../trace/faults/in-force.ts";
+import type { Fault } from "../../trace/faults/in-force.ts";
 
-/** The active faults of each node's disk at a moment. One that was caused twice is named once. */
-export function faultsInForce(eventLog: EventLog, at: number | null): ReadonlyMap<string, readonly string[]> {
+/** The active faults of each node's disk. One that was caused twice is named once. */
+export function diskFaultsOf(faults: readonly Fault[]): ReadonlyMap<string, readonly string[]> {
   const inForce = new Map<string, readonly string[]>();
-  for (const { node, setting } of standingFaults(eventLog, at).filter((fault) => fault.kind === "disk")) {
+  for (const { node, setting } of faults.filter((fault) => fault.kind === "disk")) {
     const added = describeDiskFaults(setting);
     inForce.set(node, [...(inForce.get(node) ?? []).filter((fault) => !added.includes(fault)), ...added]);
   }
@@ -18,7 +17,7 @@ export function faultsInForce(eventLog: EventLog, at: number | null): ReadonlyMa
 type ClockChip = Chip & { readonly kind: "clock" };
 
 /** By node: "clock 5 s ahead". */
-export function wrongClocksAt(eventLog: EventLog, at: number | null): ReadonlyMap<string, string> {
-  const clocks: ClockChip[] = standingFaults(eventLog, at).filter((fault) => "part" in fault);
+export function wrongClocksOf(faults: readonly Fault[]): ReadonlyMap<string, string> {
+  const clocks: ClockChip[] = faults.filter((fault) => "part" in fault);
   return new Map(clocks.map(({ node, part, how }) => [node, `${part} ${how}`]));
 }

@@ -17,6 +17,7 @@ import { Tempo } from "../../lab/tempo.ts";
 import type { LabBackend, LabRecorder } from "../../lab/types.ts";
 import { UndoStack } from "../../lab/undo.ts";
 import type { Zones } from "../../lab/zones.ts";
+import { StandingActs } from "../../trace/faults/standing.ts";
 import { noRarePaths } from "../../buggify.ts";
 import { recorded } from "../recorded.ts";
 import { Streams } from "../streams.ts";
@@ -68,6 +69,7 @@ export class SimulatedCluster implements LabCluster {
   readonly #waits: Waits;
   readonly #pacer: Pacer;
   readonly #contexts = new ContextCheck();
+  readonly #standing = new StandingActs();
   readonly #watch: PropertyWatch | undefined;
   #untaken: RecordedEvent[] = [];
   #count = 0;
@@ -182,6 +184,7 @@ export class SimulatedCluster implements LabCluster {
       nodes: supervisor.all().map(({ state }) => ({ ...state, ...this.zones.fieldOf(state.id) })),
       links: this.#world.links.list(),
       partition: this.network.partition,
+      standingActs: this.#standing.acts,
       load: tempo.load,
       ...(tempo.capacity !== null && { capacity: tempo.capacity }),
       ...(this.hand !== null && { byHand: this.hand.state }),
@@ -217,8 +220,10 @@ export class SimulatedCluster implements LabCluster {
     for (const event of events) this.#untaken.push(event);
     for (const broken of this.#watch === undefined ? [] : events.flatMap(this.#watch))
       this.#world.time.after(0, () => this.recorder.lab("property-broken", broken));
+    if (node !== labLane) return;
+    for (const { name, detail = {} } of events) this.#standing.take(name, detail);
     // Each change of a node's status is an event of the lab.
-    if (node === labLane) this.#options.onChange();
+    this.#options.onChange();
   }
 
   #started(node: NodeId, life: number): void {

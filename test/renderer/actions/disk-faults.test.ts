@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { EventLog } from "../../../shared/trace/event-log.ts";
-import { faultsInForce } from "../../../shared/pictures/cluster/node-faults.ts";
+import { diskFaultsOf } from "../../../shared/pictures/cluster/node-faults.ts";
+import { standingFaults } from "../../../shared/trace/faults/in-force.ts";
 import {
   diskGestures,
   faultFrom,
@@ -67,7 +68,7 @@ describe("faults of a disk", () => {
       lab(1, "disk", { node: "node-1", slow: 20 }),
       lab(2, "disk", { node: "node-1", heal: true, only: { slow: 20 } }),
     ];
-    expect(faultsInForce(EventLog.of(events), null).has("node-1")).toBe(false);
+    expect(diskFaultsOf(standingFaults(EventLog.of(events), null)).has("node-1")).toBe(false);
   });
 
   it("outlast the process in a scenario, and end with a setting of zero", () => {
@@ -78,7 +79,7 @@ describe("faults of a disk", () => {
       lab(4, "exited", { node: "A", code: null, signal: "SIGKILL", expected: true }),
       lab(5, "disk", { node: "B", slow: 0 }),
     ]);
-    expect([...faultsInForce(eventLog, null).keys()]).toEqual(["A"]);
+    expect([...diskFaultsOf(standingFaults(eventLog, null)).keys()]).toEqual(["A"]);
   });
 
   it("are in force until they are healed or the process ends", () => {
@@ -91,7 +92,7 @@ describe("faults of a disk", () => {
       lab(6, "exited", { node: "node-2", code: 1, signal: null, expected: true }),
     ];
     const at = (id: number | null) =>
-      Object.fromEntries(faultsInForce(EventLog.of(events), id === null ? null : 1_000 + id));
+      Object.fromEntries(diskFaultsOf(standingFaults(EventLog.of(events), id === null ? null : 1_000 + id)));
     expect(at(2)).toEqual({ "node-1": ["the disk is full", "each write and flush takes 20 ms longer"] });
     expect(at(4)).toEqual({
       "node-1": ["each write and flush takes 20 ms longer", "the disk is full"],

@@ -16,7 +16,12 @@ const steps: readonly (readonly [CommandName, object])[] = [
   ["partition.make", { kind: "isolate", node: "node-1" }],
   ["links.set", { links: [{ from: "node-4", to: "node-3" }], settings: { loss: 0.5 } }],
   ["load.set", { running: true, opsPerSecond: 3 }],
+  ["disk.fault", { node: "node-1", fault: { kind: "slow", ms: 20 } }],
+  ["node.clock", { node: "node-4", offset: 5_000 }],
   ["node.resume", { node: "node-3" }],
+  ["disk.fault", { node: "node-3", fault: { kind: "slow", ms: 30 } }],
+  ["node.kill", { node: "node-3" }],
+  ["node.restart", { node: "node-3" }],
   ["partition.make", { kind: "isolate", node: "node-4" }],
   ["node.restart", { node: "node-2" }],
   ["load.set", { running: false }],
@@ -49,6 +54,7 @@ it("has the processes, faults and load of the lab's state, however many events a
     await eventually(async () => {
       whole = EventLog.of(await running.recorded());
       expect(modelIn(stateWith(whole), null) === modelAt(whole, null), command).toBe(true);
+      expect(faultsIn(stateWith(whole), null), command).toBe(standingFaults(whole, null));
     });
     for (const eventLog of logs) {
       const state = stateWith(eventLog);
@@ -60,7 +66,7 @@ it("has the processes, faults and load of the lab's state, however many events a
       // The past is that of the events.
       expect(modelIn(state, eventLog.last)).toBe(modelAt(eventLog, eventLog.last));
     }
-    if (command === "node.kill") {
+    if (logs.length === 1) {
       expect(unrecordedHalts(stateWith(logs[0]!))).toEqual(new Map([["node-2", "killed"]]));
       expect([...modelIn(stateWith(logs[0]!), null).beliefs.keys()]).not.toContain("node-2");
     }

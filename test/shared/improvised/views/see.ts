@@ -1,5 +1,6 @@
 /** Puts the views' pure parts together as the window does, at the sizes that they have in one of 1366 × 768. */
-import { faultsInForce } from "../../../../shared/pictures/cluster/node-faults.ts";
+import { diskFaultsOf } from "../../../../shared/pictures/cluster/node-faults.ts";
+import { standingFaults } from "../../../../shared/trace/faults/in-force.ts";
 import { type ShownKey, shownKey } from "../../../../shared/pictures/cluster/shown-key.ts";
 import { sidesOf } from "../../../../shared/pictures/cluster/sides.ts";
 import type { Extent } from "../../../../renderer/cluster/labels.ts";
@@ -57,7 +58,7 @@ export function see(eventLog: EventLog, subject: Subject, at: number): Seen {
   const shown = key === null ? null : shownKey(eventLog, model, at, { key, isStrong });
   const moment = { eventLog, model, at, shown };
   const keys = shown === null ? [] : [shown];
-  const nodes = factsOf(model, keys, faultsInForce(eventLog, at));
+  const nodes = factsOf(model, keys, diskFaultsOf(standingFaults(eventLog, at)));
   const ring = seeRing(moment);
   const diff = shown?.isStrong === true ? null : seeDiff(moment);
   const [group] = groupsOf(model);

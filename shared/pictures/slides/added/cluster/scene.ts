@@ -7,13 +7,14 @@ import { pairName } from "../../../../lab/network/partition.ts";
 import { counted } from "../../../../text/phrases.ts";
 import { duration } from "../../../../text/time.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
+import { standingFaults } from "../../../../trace/faults/in-force.ts";
 import { nodesLabel, statusLabel } from "../../../../trace/faults/labels.ts";
 import { modelAt } from "../../../../trace/state/model.ts";
 import { zonesOf } from "../../../../trace/zones.ts";
 import { settingTexts } from "../../../cluster/link-texts.ts";
 import { blockedPairs, settingsOf, zoneLatencyAt } from "../../../cluster/network.ts";
 import { doubtedAmong, factsOf, type NodeFacts } from "../../../cluster/node-facts.ts";
-import { faultsInForce, wrongClocksAt } from "../../../cluster/node-faults.ts";
+import { diskFaultsOf, wrongClocksOf } from "../../../cluster/node-faults.ts";
 import { shownKey } from "../../../cluster/shown-key.ts";
 import { describeSides, mainSideFirst, pairsOf, sidesOf } from "../../../cluster/sides.ts";
 import { allValueTones } from "../../../story/tones.ts";
@@ -112,13 +113,14 @@ export function clusterSceneOf(
   { marks = [], holds, remark, link }: ClusterDetails,
 ): ClusterScene | null {
   const { at, subject, keys: named = subject === undefined ? [] : [subject] } = slide;
-  const [model, zones, clocks] = [modelAt(eventLog, at), zonesOf(eventLog), wrongClocksAt(eventLog, at)];
+  const faults = standingFaults(eventLog, at);
+  const [model, zones, clocks] = [modelAt(eventLog, at), zonesOf(eventLog), wrongClocksOf(faults)];
   const keys = named.map(({ key }) => key);
   const copies = (holds === undefined ? named : []).map(({ key, isStrong }) =>
     shownKey(eventLog, model, at, { key: asKey(key), isStrong }),
   );
   const seenBy = slide.seenBy === undefined ? null : asNodeId(slide.seenBy);
-  const nodes = factsOf(model, copies, faultsInForce(eventLog, at), seenBy).map((facts): NodeFacts => ({
+  const nodes = factsOf(model, copies, diskFaultsOf(faults), seenBy).map((facts): NodeFacts => ({
     ...facts,
     ...marks.find(({ node }) => node === facts.node),
     node: facts.node,

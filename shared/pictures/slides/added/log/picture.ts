@@ -2,9 +2,10 @@
 import type { AddedSlide } from "../../../../contract/added-slides.ts";
 import { elapsed } from "../../../../text/time.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
+import { standingFaults } from "../../../../trace/faults/in-force.ts";
 import { storageEvents } from "../../../../trace/faults/storage-events.ts";
 import { sentenceOf } from "../../../../trace/words/sentences.ts";
-import { faultsInForce } from "../../../cluster/node-faults.ts";
+import { diskFaultsOf } from "../../../cluster/node-faults.ts";
 import { fonts, ShapeBuilder } from "../../../drawing/shape-builder.ts";
 import { heightOf, paragraph } from "../../../drawing/text.ts";
 import { type Figure, margin } from "../../types.ts";
@@ -37,7 +38,7 @@ function eventsFigure(eventLog: EventLog, { node = eventLog.lanes[0], at }: Adde
   const events = node === undefined ? [] : storageEvents(eventLog, node, at).slice(0, listedMax);
   if (events.length === 0) return "Nothing was recorded of this disk by this moment.";
   const title = `Latest disk events of ${node}`;
-  const faults = faultsInForce(eventLog, at).get(node!) ?? [];
+  const faults = diskFaultsOf(standingFaults(eventLog, at)).get(node!) ?? [];
   const summary = `This slide has no copy of its log.${faults.length === 0 ? "" : ` In force: ${faults.join("; ")}.`}`;
   const rows = events.map(
     (event) => [elapsed(event.at - eventLog.first, 1), sentenceOf(event, eventLog)] as const,
