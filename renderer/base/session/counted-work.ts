@@ -15,7 +15,9 @@ const polls: readonly CommandName[] = [
 ];
 /** A client's request is drawn as open, and by hand it stays so for as long as the user likes. */
 const requests: readonly CommandName[] = ["data.delete", "data.get", "data.put", "hand.answer", "node.call"];
-const uncounted: ReadonlySet<CommandName> = new Set([...polls, ...requests]);
+/** A transfer shows its own progress. */
+const transfers: readonly CommandName[] = ["transfer.read", "transfer.wait", "transfer.write"];
+const uncounted: ReadonlySet<CommandName> = new Set([...polls, ...requests, ...transfers]);
 
 export const withCountedWork = (lab: LabConnection): LabConnection => ({
   call: ((name: CommandName, params: never) => {
