@@ -81,7 +81,7 @@ export async function readSlideEvents(
   pause: (share: number) => Promise<void>,
   { whole, reach } = usualLimits,
 ): Promise<(slide: AddedSlide) => EventLog> {
-  const [eventLog, index] = [new EventLog(), new SessionIndex()];
+  const [eventLog, index] = [new EventLog(), new SessionIndex({ hasOutline: false })];
   for (let after = 0; after < session.last; after += pageEvents) {
     if (after % (pagesPerPause * pageEvents) === 0) await pause(after / session.last);
     if (session.last <= whole) eventLog.append(session.page(after, pageEvents));

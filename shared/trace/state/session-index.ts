@@ -25,9 +25,15 @@ const ofKeyMax = 5_000;
 /** Messages that hand over keys and may still arrive. */
 const sentMax = 1_000;
 
+interface IndexOptions extends KeyframeOptions {
+  /** False for an index that only finds events and states. The outline and the chart are most of the work. */
+  readonly hasOutline?: boolean;
+}
+
 export class SessionIndex {
   readonly keyframes: Keyframes;
   readonly #count = new DensityCount();
+  readonly #hasOutline: boolean;
   #outline: OutlineFold | undefined;
   readonly #spill: SpillStore;
   readonly #keys: KeyEvents;
@@ -37,7 +43,8 @@ export class SessionIndex {
   /** Ids of the events that change everything a node holds. */
   #holdings: number[] = [];
 
-  constructor({ spill = memorySpill(), ...options }: KeyframeOptions = {}) {
+  constructor({ spill = memorySpill(), hasOutline = true, ...options }: IndexOptions = {}) {
+    this.#hasOutline = hasOutline;
     this.#spill = spill;
     this.keyframes = new Keyframes({ ...options, spill });
     this.#keys = new KeyEvents(spill);
@@ -51,7 +58,7 @@ export class SessionIndex {
   /** Takes events as they were recorded, in the order of ids and without gaps. */
   take(events: readonly RecordedEvent[]): void {
     this.keyframes.take(events);
-    if (events[0] !== undefined)
+    if (this.#hasOutline && events[0] !== undefined)
       (this.#outline ??= new OutlineFold(events[0], undefined, factsMax)).take(events);
     for (const event of events) {
       this.#count.take(event);
