@@ -4,6 +4,9 @@
  * A failure is isolated if the 20 requests before it succeeded. Such a failure does not prolong a recovery, or one slow
  * flush would. A cluster has not recovered if a quarter of the last 20 requests to end have failed. They are taken by
  * their ends, because failures take longer, so that the newest ones of a live session are missing yet.
+ *
+ * An overload that fails a fifth of the requests may end with some successes by chance. So after several failures, the
+ * successes must be too many for that. If they are not, and the failures reach into the last tenth, it has not recovered.
  */
 import type { TimeMs } from "../../ids.ts";
 import { duration } from "../../text/time.ts";
@@ -19,6 +22,9 @@ interface Outcome {
 /** The part of `Figures` that a recovery is judged by. */
 interface Figures {
   readonly requests: number;
+  readonly failed: number;
+  /** Those that failed only after the phase. */
+  readonly failedLater?: number;
   readonly attempts?: number;
   readonly failures?: FailureCourse;
   readonly witness: string;
@@ -28,6 +34,8 @@ const streak = 20;
 const persistingMin = 5;
 /** So many requests must have followed before a recovery is claimed. */
 const successesMin = 10;
+/** At the earlier share of failures, the successes after them must be less likely than this. */
+const chanceMax = 0.01;
 
 /** How the failures of a span went on. */
 export interface FailureCourse {
@@ -116,12 +124,17 @@ export function recoveryAfter(
   endedAt: TimeMs,
   capacityDuring: (span: TimeSpan) => number | null,
 ): Recovery | null {
-  const { requests, attempts = requests, failures, witness } = after;
+  const { requests, failed, failedLater = 0, attempts = requests, failures, witness } = after;
   const { until = null, later = { requests, failed: 0 }, persists = false } = failures ?? {};
   if (witness !== "client") return null;
   const ms = until === null ? 0 : until - endedAt;
-  if (!persists)
-    return later.requests < successesMin ? null : { isRecovered: true, ms, isolated: later.failed };
+  const failedBefore = failed - failedLater - later.failed;
+  const successShare = 1 - failedBefore / (requests - failedLater - later.requests);
+  const mayBeChance = failedBefore >= persistingMin && successShare ** later.requests > chanceMax;
+  if (!persists && !(mayBeChance && later.requests < requests / 10))
+    return later.requests < successesMin || mayBeChance
+      ? null
+      : { isRecovered: true, ms, isolated: later.failed };
   const capacity = ms >= 1_000 ? capacityDuring({ from: endedAt, to: endedAt + ms }) : null;
   const perSecond = ((attempts * (requests - later.requests)) / requests / ms) * 1_000;
   return {

@@ -39,12 +39,15 @@ it.each([
   [bad(5) + ok(30) + bad(1) + ok(30), "recovery took 500 ms"],
   [bad(420), "the cluster had not recovered 42 s after the fault ended"],
   ["x..".repeat(40), "the cluster had not recovered 12 s after the fault ended"],
+  ["x....".repeat(40) + ok(12), "the cluster had not recovered 20 s after the fault ended"],
+  ["x....".repeat(40) + ok(30), "recovery took 20 s"],
 ])("case %#: says how the failures ended", (after, words) => {
   expect(wordsOf(figures(after))).toBe(words);
 });
 
 it.each([
   ["too few requests have followed", figures(bad(2) + ok(5))],
+  ["the successes may be chance", figures(`x${ok(15)}`.repeat(6) + ok(20))],
   ["requests may be missing", { ...figures(ok(50)), witness: "node" }],
 ])("says nothing when %s", (_, after) => {
   expect(recoveryOf(after)).toBeNull();
