@@ -6,7 +6,13 @@ import { capitalised } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
 import type { Figures } from "../../trace/impact/figures.ts";
 import type { PhaseFigures, PhasePart } from "../../trace/impact/phase-figures.ts";
-import { failedLaterLabel, keyOfPart, partsIn, recoveryCell } from "../../trace/impact/phase-table.ts";
+import {
+  failedLaterLabel,
+  hasLateFailures,
+  keyOfPart,
+  partsIn,
+  recoveryCell,
+} from "../../trace/impact/phase-table.ts";
 import { harmOf, worstOf } from "../../trace/impact/phases.ts";
 import {
   anomalyLabels,
@@ -111,7 +117,7 @@ function phaseSection(matched: MatchedPhase, place: number, slowed: Slowed): Sec
     shareRow("failed in total", samples, (each) => each),
     some(({ failed }) => failed > 0) &&
       parts.map((part) => shareRow(`failed at ${part.name}`, at(part), (each) => each)),
-    some(({ failedLater }) => failedLater > 0) &&
+    found.some(hasLateFailures) &&
       shareRow(failedLaterLabel, samples, ({ requests, failedLater }) => ({ requests, failed: failedLater })),
     kinds.flatMap(medianRows),
     attemptRows(samples),

@@ -108,6 +108,8 @@ export interface Layout {
   /** By node. */
   readonly zones: ReadonlyMap<string, string>;
   readonly isLimited: boolean;
+  /** Its times are then those of the user who delivered the messages, and are left out. */
+  readonly isByHand?: boolean;
   readonly findsStaleReads: boolean;
 }
 
@@ -145,6 +147,8 @@ function withP99Requests<Latencies extends Pick<Figures, "reads" | "writes">>(
   return { ...latencies, p99Requests: Object.fromEntries(named) };
 }
 
+const noTimes = { reads: null, writes: null, longestGapMs: null, longestStallMs: null };
+
 /** `facts` are those of the span. */
 export function phaseFiguresOf(
   facts: readonly Fact[],
@@ -154,18 +158,24 @@ export function phaseFiguresOf(
 ): PhaseFigures {
   const outcomes = facts.filter(isOutcome);
   const byNode = Map.groupBy(outcomes, ({ node }) => node);
+  const isByHand = layout.isByHand === true;
   const parts = groupsOf([...byNode.keys()], layout).flatMap((group) => {
     const own = ([] as ClientOutcome[]).concat(...group.nodes.map((node) => byNode.get(node) ?? []));
     return own.length === 0
       ? []
-      : { ...group, ...countOf(own), ...lateCountOf(own, span), ...withP99Requests(latenciesOf(own), own) };
+      : {
+          ...group,
+          ...countOf(own),
+          ...lateCountOf(own, span),
+          ...withP99Requests(latenciesOf(isByHand ? [] : own), own),
+        };
   });
   const longest = facts.reduce(
     (most, fact) => (fact.kind === "queue" ? Math.max(most, fact.length) : most),
     0,
   );
   return {
-    ...withP99Requests(figuresOf(facts, span), outcomes),
+    ...withP99Requests({ ...figuresOf(facts, span), ...(isByHand && noTimes) }, outcomes),
     failedLater,
     isFailing,
     ...(lateMs !== undefined && { lateMs }),

@@ -57,6 +57,10 @@ const blank = plain("");
 
 export const failedLaterLabel = "failed only after the next change";
 
+/** The end of a run, which removes its limit, is no such change. */
+export const hasLateFailures = ({ figures, endedBy }: Phase): boolean =>
+  endedBy !== null && figures !== null && figures.failedLater > 0;
+
 function describeWhen({ startMs, from, to }: Phase): string {
   const tenths = Math.round(startMs / 100) * 100;
   // Later times are rounded down, like those of the outline.
@@ -134,9 +138,9 @@ function rowsOf(phases: readonly Phase[]): PhaseRow[] {
         lateMs === undefined ? blank : { text: `for ${describeMs(lateMs)}`, isBad: true },
       ),
     recoveries.some(({ text }) => text !== "") && { label: "recovery", cells: recoveries, parts: [] },
-    some(({ failedLater }) => failedLater > 0) &&
-      row(failedLaterLabel, ({ failedLater }, { to }) =>
-        to === null ? blank : plain(withCommas(failedLater)),
+    phases.some(hasLateFailures) &&
+      row(failedLaterLabel, ({ failedLater }, { endedBy }) =>
+        endedBy === null ? blank : plain(withCommas(failedLater)),
       ),
     some(({ unknown }) => unknown > 0) &&
       unfolding("outcome unknown", ({ unknown }) => plain(withCommas(unknown))),

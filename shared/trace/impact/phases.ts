@@ -98,6 +98,7 @@ export interface PhaseStart {
   readonly isLoaded: boolean;
   readonly isLimited: boolean;
   readonly isSlow: boolean;
+  readonly isByHand: boolean;
 }
 
 export interface Tallied {
@@ -127,6 +128,8 @@ const differences = (settings: Settings, usual: Settings): Settings =>
     }),
   );
 
+export const byHandWords = "by hand";
+
 const namedMax = 3;
 
 /** A client has many settings, of which usually one is changed. */
@@ -143,7 +146,8 @@ function nameOf(start: PhaseStart, settings: readonly string[], addsFault: boole
     labels.length > namedMax
       ? [...labels.slice(0, namedMax - 1), `${labels.length - namedMax + 1} more faults`]
       : labels;
-  const name = [...faults, ...settings].join("; ") || "normal";
+  const mode = start.isByHand ? [byHandWords] : [];
+  const name = [...new Set([...faults, ...settings, ...mode])].join("; ") || "normal";
   const brief = addsFault ? undefined : start.changes.find(({ kind }) => kind === "fault")?.title;
   return brief === undefined ? name : `${name} (after: ${brief})`;
 }
@@ -241,12 +245,20 @@ export function eventfulOf(phases: readonly Phase[]): Phase[] {
     );
 }
 
-/** Orders phases by how bad they were. Lost writes come before all failures. */
-export function harmOf({ figures, recovery }: Phase): number {
+/** From 0 to below 1. It is a half at `half`. */
+const squeezed = (value: number, half: number): number => value / (value + half);
+
+/**
+ * Orders phases by how bad they were: by lost writes, failures, a fault in force, and last by latency and anomalies.
+ * It is below 1 if nothing was lost or has failed.
+ */
+export function harmOf({ figures, recovery, faults }: Phase): number {
   if (figures === null) return 0;
-  const { failed, anomalies } = figures;
+  const { failed, anomalies, reads, writes } = figures;
   const isGrave = anomalies.loss > 0 || recovery?.isRecovered === false;
-  return (isGrave ? 1e9 : 0) + failed + (anomalies["stale read"] + anomalies.conflict) / 1e6;
+  const slowness = squeezed(Math.max(reads?.p99Ms ?? 0, writes?.p99Ms ?? 0), 100);
+  const oddness = squeezed(anomalies["stale read"] + anomalies.conflict, 10);
+  return (isGrave ? 1e9 : 0) + failed + (faults.length > 0 ? 1 / 2 : 0) + (slowness + oddness) / 4;
 }
 
 /** For an export: at most `max`, in their order. The first is the baseline and stays, and the others are the worst. */

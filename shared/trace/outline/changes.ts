@@ -20,6 +20,7 @@ import type { Interval } from "../faults/intervals.ts";
 import { linkOf } from "../faults/network.ts";
 import { brokenBy, type OtherFaults, unbroken } from "../impact/broken.ts";
 import {
+  byHandWords,
   type Change,
   type ChangeKind,
   type PhaseStart,
@@ -50,6 +51,7 @@ const atFirst: InForce = {
   isLoaded: false,
   isLimited: false,
   isSlow: false,
+  isByHand: false,
 };
 
 export class Changes {
@@ -110,8 +112,9 @@ export class Changes {
     else if (name === "pace" || name === "hand-mode") {
       if (name === "pace") this.#isPaceSlow.value = detail.pace === "slow";
       else this.#isByHand.value = detail.on === true;
-      const isSlow = this.#isPaceSlow.value && !this.#isByHand.value;
-      this.#set(event, "speed", this.#isByHand.value ? "by hand" : describeSpeed(isSlow), { isSlow });
+      const isByHand = this.#isByHand.value;
+      const isSlow = this.#isPaceSlow.value && !isByHand;
+      this.#set(event, "speed", isByHand ? byHandWords : describeSpeed(isSlow), { isSlow, isByHand });
     }
   }
 

@@ -93,9 +93,9 @@ export class Phases {
     const facts = this.#facts.within(span);
     if (facts === null) return this.#kept.get(start) ?? null;
     if (!this.#measured.has(facts)) {
-      const { members, broken, isLimited } = start;
+      const { members, broken, isLimited, isByHand } = start;
       const [zones, findsStaleReads] = [this.#changes.zones, this.#findsStaleReads];
-      const layout = { members, sides: broken.sides, zones, isLimited, findsStaleReads };
+      const layout = { members, sides: broken.sides, zones, isLimited, isByHand, findsStaleReads };
       const tally = tallyOf(facts, span);
       let figures: PhaseFigures | undefined;
       this.#measured.set(facts, {
