@@ -2954,6 +2954,7 @@ export type LabState = {
   undoNode?: string | undefined;
 } & {
   readonly studio: StudioState;
+  readonly standingActs?: readonly LabAct[];
   readonly isSimulated?: true;
   readonly byHand?: HandState | null;
   readonly continuing?: Continuing;
@@ -3444,6 +3445,12 @@ export interface WatchedFile {
   readonly sha256: string;
   /** Why it cannot be read now; null when it can. */
   readonly problem: string | null;
+}
+
+/** An event of the lab, without its place in a recording. */
+export interface LabAct {
+  readonly name: string;
+  readonly detail: object;
 }
 
 /** The step that `hand.continue` is repeating. It is 0 while the new cluster starts. */

@@ -6,8 +6,8 @@
  * draw their usual conclusions, such as that a dead node has no beliefs and leads no group.
  */
 import type { LabState, NodeState } from "../../shared/contract/contract.ts";
-import { type LabAct, restingLink } from "../../shared/contract/state.ts";
-import type { RecordedEvent } from "../../shared/events/event.ts";
+import { restingLink } from "../../shared/contract/state.ts";
+import type { LabAct, RecordedEvent } from "../../shared/events/event.ts";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import { faultsOf } from "../../shared/lab/network/link.ts";
 import { pairName } from "../../shared/lab/network/partition.ts";

@@ -15,7 +15,7 @@ import type { SystemInfo } from "../node/system-file.ts";
 import type { AlgorithmInfo } from "../node/algorithm-info.ts";
 import type { Feature } from "../node/features.ts";
 import { consistency, requestToken } from "../scenario/schema/terms.ts";
-import type { RecordedEvent } from "../events/event.ts";
+import type { LabAct, RecordedEvent } from "../events/event.ts";
 import { type AlgorithmResults, algorithmSchemas, sourceSchema } from "./algorithm.ts";
 import { type CheckProgress, type CheckResults, checkSchemas } from "./check.ts";
 import type { SentError } from "./errors.ts";
@@ -38,7 +38,6 @@ import {
   type ClusterInfo,
   type KindInfo,
   linkSettingsSchema,
-  type LabAct,
   linkStateSchema,
   loadTargets,
   nodeIdSchema,

@@ -117,12 +117,6 @@ export const partitionStateSchema = z.object({
 });
 export type PartitionState = z.infer<typeof partitionStateSchema>;
 
-/** An event of the lab, without its place in a recording. */
-export interface LabAct {
-  readonly name: string;
-  readonly detail: object;
-}
-
 export const sessionInfoSchema = z.object({
   id: z.string(),
   name: z.string(),

@@ -62,3 +62,9 @@ export const isOfClient = (name: string): boolean => name === "request" || name 
 export interface RecordedEvent extends TraceEvent {
   readonly id: number;
 }
+
+/** An event of the lab, without its place in a recording. */
+export interface LabAct {
+  readonly name: string;
+  readonly detail: object;
+}

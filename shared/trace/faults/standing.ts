@@ -2,8 +2,7 @@
  * The faults of disks, clocks and messages that are in force in a lab, as the acts that began them. The lab's state has
  * these, so a window knows them also while its events lag. The fault model decides when one ends, as in a recording.
  */
-import type { LabAct } from "../../contract/state.ts";
-import { labLane, type RecordedEvent } from "../../events/event.ts";
+import { type LabAct, labLane, type RecordedEvent } from "../../events/event.ts";
 import { changesModel, FaultModel, type Interval, isSetting } from "./intervals.ts";
 
 /** `id` orders the acts of one moment. */
