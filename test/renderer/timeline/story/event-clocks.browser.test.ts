@@ -116,7 +116,7 @@ it("a write keeps both its clocks under every view, reopened and exported", asyn
   await real.live(1).waitFor();
   await real.goTo("Recordings");
   await page.getByRole("button", { name: /^Open/ }).last().click();
-  await page.getByText("Saved recording").waitFor();
+  await page.getByText("Recorded simulation").waitFor();
   await real.idle();
   await select(page, answer);
   await expectClock(diagram);
