@@ -172,7 +172,8 @@ describe("a cluster whose disks are broken on purpose", () => {
     await lab.call("disk.putBack", { node: "node-3", label: "copy-1" });
     await lab.call("node.restart", { node: "node-3" });
     expect((await lab.call("node.storage", { node: "node-3" })).copies).toMatchObject([{ label: "copy-1" }]);
-    expect(await get("new", "node-3")).toEqual(["1"]);
+    // A node on an old disk refuses a read of all replicas until it has resynced.
+    await expect.poll(() => get("new", "node-3")).toEqual(["1"]);
     await lab.untilAlive(three);
   });
 
