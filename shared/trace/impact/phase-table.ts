@@ -57,7 +57,7 @@ const blank = plain("");
 
 export const failedLaterLabel = "failed only after the next change";
 
-/** The end of a run, which removes its limit, is no such change. */
+/** A run ends by removing its limit, which does not count as a next change. */
 export const hasLateFailures = ({ figures, endedBy }: Phase): boolean =>
   endedBy !== null && figures !== null && figures.failedLater > 0;
 

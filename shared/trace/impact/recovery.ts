@@ -6,7 +6,8 @@
  * their ends, because failures take longer, so that the newest ones of a live session are missing yet.
  *
  * An overload that fails a fifth of the requests may end with some successes by chance. So after several failures, the
- * successes must be too many for that. If they are not, and the failures reach into the last tenth, it has not recovered.
+ * successes must be too many for that. If they are not, it has not recovered if at least one request in 20 failed,
+ * up to the last tenth of the phase. Otherwise nothing is said.
  */
 import type { TimeMs } from "../../ids.ts";
 import { duration } from "../../text/time.ts";
@@ -131,7 +132,8 @@ export function recoveryAfter(
   const failedBefore = failed - failedLater - later.failed;
   const successShare = 1 - failedBefore / (requests - failedLater - later.requests);
   const mayBeChance = failedBefore >= persistingMin && successShare ** later.requests > chanceMax;
-  if (!persists && !(mayBeChance && later.requests < requests / 10))
+  const isSteady = mayBeChance && successShare <= 1 - 1 / streak && later.requests < requests / 10;
+  if (!persists && !isSteady)
     return later.requests < successesMin || mayBeChance
       ? null
       : { isRecovered: true, ms, isolated: later.failed };

@@ -48,6 +48,7 @@ it.each([
 it.each([
   ["too few requests have followed", figures(bad(2) + ok(5))],
   ["the successes may be chance", figures(`x${ok(15)}`.repeat(6) + ok(20))],
+  ["a few failures lie far apart", figures(`${bad(5)}${ok(3_000)}x.x${ok(300)}`)],
   ["requests may be missing", { ...figures(ok(50)), witness: "node" }],
 ])("says nothing when %s", (_, after) => {
   expect(recoveryOf(after)).toBeNull();
