@@ -4,6 +4,7 @@ import type { Ability } from "../../shared/node/features.ts";
 import { confirm } from "../base/ask.ts";
 import { choiceMoment, choiceProblem, labAtChoice } from "../base/demonstration.ts";
 import { refusalOf } from "../base/joined.ts";
+import { liveKind } from "../base/kind-views.ts";
 import { faultsIn } from "../base/present.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
@@ -55,6 +56,21 @@ export async function act(calls: readonly Call[], note?: string): Promise<void> 
   if (note !== undefined) showToast({ level: "info", text: note });
 }
 
+/** For a kill: a few words if requests would fail without its node. */
+export function noteOn({ calls: [call] }: Pick<Action, "calls">): string | undefined {
+  return call?.command === "node.kill" ? (liveKind().needOf?.(call.params.node) ?? undefined) : undefined;
+}
+
+/** The title of an action with its note, for a tooltip. */
+export const notedTitle = (action: Pick<Action, "title" | "calls">): string =>
+  [action.title, noteOn(action)].filter(Boolean).join(": ");
+
+/** Adds what the kind knows about the removal of a node. */
+function withWarning(ask: NonNullable<Action["ask"]>, [call]: readonly Call[]): NonNullable<Action["ask"]> {
+  const warning = call?.command === "node.remove" ? liveKind().removalWarning?.(call.params.node) : null;
+  return warning ? { ...ask, text: `${warning} ${ask.text}` } : ask;
+}
+
 /** Performs an action. If it is not possible, shows why. If it cannot be undone, asks first. */
 export async function perform({
   problem,
@@ -62,7 +78,7 @@ export async function perform({
   calls,
 }: Pick<Action, "problem" | "ask" | "calls">): Promise<void> {
   if (problem !== null) tellProblem(problem);
-  else if (ask === undefined || (await confirm(ask))) await act(calls);
+  else if (ask === undefined || (await confirm(withWarning(ask, calls)))) await act(calls);
 }
 
 /** The possible actions on a target as menu entries, with a line between groups. */
@@ -78,6 +94,7 @@ export function actionEntries(target: Target, groups?: readonly Action["group"][
     const { label, keys, isDanger } = action;
     const item = {
       label,
+      note: noteOn(action),
       keys,
       needs: needsOf(action),
       danger: isDanger === true,

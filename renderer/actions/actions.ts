@@ -300,7 +300,7 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
         text:
           status === "running"
             ? `${node} leaves gracefully and transfers its keys to their new owners. If that fails, it is not removed. To bring it back, add a new node.`
-            : `${node} is not running and cannot transfer its keys. Data that only it has, such as node-local tables, is lost. To replace it, add a new node.`,
+            : `${node} is not running and cannot transfer its keys, so it is evicted. Data that only it has, such as node-local tables, is lost. To replace it, add a new node.`,
         confirm: "Remove the node",
       },
       calls: [{ command: "node.remove", params: { node } }],

@@ -1,7 +1,7 @@
 /** The nodes of the running cluster as entries of a menu, each with its colour. */
 import type { NodeState } from "../../shared/contract/contract.ts";
 import { nodeTone } from "../../shared/pictures/story/tones.ts";
-import { actionOf, perform } from "./act.ts";
+import { actionOf, noteOn, perform } from "./act.ts";
 import { colourOf } from "../base/colours.ts";
 import { labAtChoice } from "../base/demonstration.ts";
 import { liveKind } from "../base/kind-views.ts";
@@ -31,6 +31,7 @@ export const actionOnEachNode = (id: string): MenuEntry[] =>
     const action = actionOf({ kind: "node", node }, id);
     return {
       ...(isResume(action) && { label: action.title }),
+      note: noteOn(action),
       disabled: action.problem !== null,
       problem: action.refusal,
       run: () => void perform(action),

@@ -89,12 +89,20 @@ interface Parts<Own extends string> {
   readonly RequestFacts?: ComponentType<EventProps>;
   /** What menus say of a node that leads, such as "leader". Null for other nodes. */
   readonly leadOf?: (node: string) => string | null;
+  /** A few words for a node without which requests would fail, such as "needed for a quorum". Null for other nodes. */
+  readonly needOf?: (node: string) => string | null;
+  /** Sentences that warn of what the removal of a node would do. Null when there is nothing to warn of. */
+  readonly removalWarning?: (node: string) => string | null;
   readonly node?: NodeParts;
   readonly event?: EventParts;
   readonly buttons?: KindButtons;
   readonly map?: MapParts;
   /** A sentence below the zones of the cluster picture: what the loss of one means for the data. */
-  readonly describeZones?: (model: SessionModel, situation: ZoneSituation) => string | null;
+  readonly describeZones?: (
+    eventLog: EventLog,
+    model: SessionModel,
+    situation: ZoneSituation,
+  ) => string | null;
   readonly timeline?: TimelineParts;
   /** Present when its links carry streams of bytes. A cut then holds what is sent, and connections can be reset. */
   readonly streams?: Streams;
@@ -231,8 +239,8 @@ export interface MapMoment {
 export interface ZoneSituation {
   /** The zone of each node of the cluster. */
   readonly zones: ReadonlyMap<string, string>;
-  /** The nodes that run and can all exchange messages. Empty if the links leave no such group. */
-  readonly left: readonly string[];
+  /** The running nodes on the main side of a partition, or all of them. */
+  readonly side: readonly string[];
   readonly subject: Pick<Subject, "key" | "isStrong">;
 }
 

@@ -6,8 +6,6 @@ import { zonesOf } from "../../shared/trace/zones.ts";
 import { kindIn } from "../base/kind-views.ts";
 import { isHalted, shownNodes } from "../base/nodes.ts";
 import { useSubject } from "../base/subject.ts";
-import { connectedAmong } from "../../shared/pictures/cluster/sides.ts";
-import { settingsOf, silentPairs } from "../../shared/pictures/cluster/network.ts";
 
 /** The zones of these nodes. The same map as long as they are the same. */
 export function useZonesOf(eventLog: EventLog, nodes: readonly string[]): ReadonlyMap<string, string> {
@@ -26,6 +24,5 @@ export function useZoneSentence(
   const running: string[] = shownNodes(model).flatMap(({ node, status }) => (isHalted(status) ? [] : node));
   const main =
     sides.map((side) => side.filter((node) => running.includes(node))).find(({ length }) => length > 0) ?? [];
-  const left = connectedAmong(main, silentPairs(settingsOf(model)));
-  return kindIn(eventLog).describeZones?.(model, { zones, left, subject }) ?? null;
+  return kindIn(eventLog).describeZones?.(eventLog, model, { zones, side: main, subject }) ?? null;
 }

@@ -1,6 +1,6 @@
 /** Kill, Pause, Restart and the buttons that end faults. Each acts at once when it is clear on what, and otherwise offers a choice. */
 import { useCallback, useLayoutEffect, useRef } from "react";
-import { actionOf, perform } from "../actions/act.ts";
+import { actionOf, notedTitle, perform } from "../actions/act.ts";
 import { type Action, isResume } from "../actions/actions.ts";
 import { openForm } from "../actions/disk-commands.ts";
 import { selectedNode } from "../actions/fault-commands.ts";
@@ -44,7 +44,7 @@ function ActOrChoose(props: {
       </Menu>
     );
   return (
-    <Tooltip text={action.title} keys={action.keys}>
+    <Tooltip text={notedTitle(action)} keys={action.keys}>
       <Button ref={keepFocus} onClick={() => void perform(action)}>
         <NodeFace label={label} node={props.node} />
       </Button>

@@ -7,7 +7,7 @@ import type { Belief } from "../../shared/trace/state/fold.ts";
 import type { SessionModel } from "../../shared/trace/state/model.ts";
 import { laneName } from "../../shared/trace/imported/sketched.ts";
 import { zonesOf } from "../../shared/trace/zones.ts";
-import { actionOf, perform } from "../actions/act.ts";
+import { actionOf, notedTitle, perform } from "../actions/act.ts";
 import type { Action } from "../actions/actions.ts";
 import { showStorage } from "../actions/disk-commands.ts";
 import { nodeMenu } from "../actions/node-menu.ts";
@@ -169,7 +169,7 @@ function ActionButton({ action }: { readonly action: Action }) {
   );
   if (refusal !== undefined) return button;
   return (
-    <Tooltip text={title} keys={keys}>
+    <Tooltip text={notedTitle(action)} keys={keys}>
       {button}
     </Tooltip>
   );

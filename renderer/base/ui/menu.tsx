@@ -13,6 +13,8 @@ import { ProblemTip, refusing } from "./refusal.tsx";
 
 export interface MenuItem extends Needing {
   readonly label: string;
+  /** A warning in a few words, after the label. */
+  readonly note?: string | undefined;
   readonly icon?: LucideIcon | undefined;
   /** A dot of this colour stands in place of the icon, for an item that is a node. */
   readonly colour?: string | undefined;
@@ -60,11 +62,17 @@ function Item({ parts: Parts, item }: { readonly parts: Parts; readonly item: Me
     className: cx(styles["item"], item.danger === true && styles["danger"]),
     disabled: item.disabled === true,
     onSelect: () => item.run(),
+    "aria-description": item.note,
     ...(problem !== null && { ...refusing(problem), disabled: false }),
   };
   const inside = (
     <>
       <Face label={item.label} icon={item.icon} colour={item.colour} />
+      {item.note !== undefined && (
+        <span className={styles["note"]} aria-hidden>
+          {item.note}
+        </span>
+      )}
       {item.keys !== undefined && <Kbd keys={item.keys} />}
       {item.checked === true && <Check className={styles["icon"]} aria-hidden />}
     </>

@@ -19,7 +19,9 @@ import { speedCommand, SpeedDialog } from "./speed/speed-dialog.tsx";
 import { WriteFacts } from "./key/write-facts.tsx";
 import { strategyOf } from "../../../shared/kinds/store/trace/replicas/write-basis.ts";
 import { isAboutRaft } from "../../../shared/kinds/store/trace/raft/subject.ts";
+import { availabilityAt } from "../../../shared/kinds/store/trace/availability/availability.ts";
 import { describeZones } from "./ring/zone-caption.ts";
+import { needOf, removalWarning } from "./warnings.ts";
 
 type Fact = "usesRing" | "usesRaft";
 
@@ -78,7 +80,13 @@ export const storeViews: KindViews<Fact> = {
     const usesRaft = isAboutRaft(model, subject);
     return { usesRing: !usesRaft, usesRaft };
   },
-  describeZones: (model, situation) => describeZones(model, situation, isAboutRaft(model, situation.subject)),
+  describeZones: (eventLog, model, situation) => {
+    const availability = availabilityAt(eventLog, model);
+    return (
+      availability &&
+      describeZones(availability, isAboutRaft(model, situation.subject) ? "raft" : "ring", situation)
+    );
+  },
   commands: [...snapshotCommands, speedCommand],
   faults: raftCommands,
   faultsOfNode: raftCommandsOf,
@@ -101,6 +109,8 @@ export const storeViews: KindViews<Fact> = {
   ],
   nodeMenu: raftMenus,
   leadOf: raftLeadOf,
+  needOf,
+  removalWarning,
   storedBy(event) {
     if (event.name === "hint-kept") return { key: event.key };
     const { keys, index, version = index } = detailOf(event, "raft-apply");

@@ -24,11 +24,6 @@ export function blockedPairs(settings: ReadonlyMap<string, LinkSettings>): Reado
   return new Set([...settings].filter(([, link]) => link.blocked).map(([pair]) => pair));
 }
 
-/** The pairs whose link delivers nothing: it is blocked, or loses every message. */
-export function silentPairs(settings: ReadonlyMap<string, LinkSettings>): ReadonlySet<string> {
-  return new Set([...settings].filter(([, link]) => link.blocked || link.loss >= 1).map(([pair]) => pair));
-}
-
 /** Number of messages that were blocked in either direction since the fault began. */
 export function blockedCount(model: SessionModel, { a, b }: NodePair): number {
   const { blocked } = model.effect;

@@ -39,17 +39,6 @@ export function sidesOf(nodes: readonly string[], blocked: ReadonlySet<string>):
   return groupsAfter(nodes, (a, b) => blocked.has(pairName(a, b)) && blocked.has(pairName(b, a)));
 }
 
-/**
- * The nodes without those that can exchange messages with none of the others. `silent`: the ordered pairs whose link
- * delivers nothing. Empty unless all that remain reach each other, because then it matters which of them is asked.
- */
-export function connectedAmong(nodes: readonly string[], silent: ReadonlySet<string>): readonly string[] {
-  const talk = (a: string, b: string) => !silent.has(pairName(a, b)) && !silent.has(pairName(b, a));
-  if (nodes.length === 1) return nodes;
-  const heard = nodes.filter((a) => nodes.some((b) => a !== b && talk(a, b)));
-  return heard.every((a) => heard.every((b) => a === b || talk(a, b))) ? heard : [];
-}
-
 type Sides = readonly (readonly string[])[];
 
 /** The zone whose nodes are exactly one of two sides. If both are zones, the second. */

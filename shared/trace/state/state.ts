@@ -6,7 +6,7 @@ import type { Keyframe } from "../event-log.ts";
 import { detailOf, isLocal } from "../../events/typed.ts";
 
 /** Raise it when the state gets another shape or meaning, so that stored keyframes are made again. */
-export const stateVersion = 10;
+export const stateVersion = 11;
 
 /** Only its own maps and lists are changed in place. The values in them are replaced, so copies may share them. */
 export type State = CommonState & ReturnType<typeof ownFold.empty>;

@@ -1,12 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import {
-  connectedAmong,
-  groupsAfter,
-  pairsOf,
-  sidesOf,
-  describeSides,
-} from "../../../shared/pictures/cluster/sides.ts";
+import { groupsAfter, pairsOf, sidesOf, describeSides } from "../../../shared/pictures/cluster/sides.ts";
 import { crossedPairs, cutCalls, describeCut, planCut } from "../../../renderer/cluster/cut.ts";
 import { pairName } from "../../../renderer/base/nodes.ts";
 import { onCircle } from "../../../shared/pictures/drawing/shapes.ts";
@@ -154,16 +148,4 @@ describe("the sides of the network", () => {
   it("never include a node that was removed", () => {
     expect(sidesOf(["A", "B"], new Set(["A>C", "C>A", "B>C", "C>B"]))).toEqual([["A", "B"]]);
   });
-});
-
-it.each([
-  ["abc", "", "abc"],
-  ["a", "a>b", "a"],
-  ["abc", "b>a b>c", "ac"],
-  ["abc", "a>b c>b", "ac"],
-  ["ab", "b>a", ""],
-  ["abc", "a>c c>a", ""],
-  ["abcd", "a>b", ""],
-])("of the nodes %s with the silent links %j, %j can all exchange messages", (nodes, silent, connected) => {
-  expect(connectedAmong(nodes.split(""), new Set(silent.split(" "))).join("")).toBe(connected);
 });

@@ -246,7 +246,7 @@ describe("ring", () => {
     await page.getByLabel("Key", { exact: true }).fill("user:7");
     const owners = page.getByRole("region", { name: "Replicas of user:7" });
     await owners.getByText(/lies at 0x[0-9a-f]{8}/).waitFor();
-    await owners.getByText(/1 of 3 replicas can respond: reads need 2 and writes need 2/).waitFor();
+    await owners.getByText(/reads and writes fail: 1 of 3 replicas can respond, and 2 are needed/i).waitFor();
     await page.keyboard.press("Enter");
     await expect.poll(selection).toEqual({ kind: "key", key: "user:7" });
   });

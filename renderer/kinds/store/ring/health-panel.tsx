@@ -1,18 +1,14 @@
-/** The keys that have too few copies, or too few owners in reach. */
-import { TriangleAlert } from "lucide-react";
+/** The keys that have too few copies, or whose requests fail. */
 import { useMemo, useState } from "react";
 import type { Key } from "../../../../shared/ids.ts";
 import type { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
 import { Button } from "../../../base/ui/button.tsx";
-import { isHalted, shownNodes } from "../../../base/nodes.ts";
 import { openKey } from "../../../base/chosen-key.ts";
-import { plural } from "../../../base/format.ts";
-import { nodesLabel } from "../../../../shared/trace/faults/labels.ts";
-import { cx } from "../../../base/ui/cx.ts";
-import { copiesWarning, healthOn, reachingGroups, type SideHealth } from "./health.ts";
+import { copiesWarning, risksOf, type Verdict } from "./health.ts";
 import styles from "./ring.module.css";
+import { useAvailability, VerdictLine } from "./verdict-line.tsx";
 
 export function HealthPanel(props: {
   readonly model: SessionModel;
@@ -21,29 +17,19 @@ export function HealthPanel(props: {
   readonly keys: readonly Key[];
 }) {
   const { model, cluster, ring, keys } = props;
-  const nodes = shownNodes(model);
-  const running = nodes.filter(({ status }) => !isHalted(status)).map(({ node }) => node);
-  const sides = reachingGroups(model);
-  const state = `${running.join()} ${sides.map((side) => side.join()).join("|")}`;
-  const health = useMemo(
-    () => healthOn(keys, ring, cluster, (node) => running.some((other) => other === node), sides),
-    // Which nodes run, and who reaches whom, is all in `state`.
-    // oxlint-disable-next-line react/exhaustive-deps
-    [keys, ring, cluster.n, cluster.r, cluster.w, state],
+  const availability = useAvailability(model);
+  const risks = useMemo(
+    () => (availability === null ? [] : risksOf(availability, keys)),
+    [availability, keys],
   );
   const warning = copiesWarning(ring.nodes.length, cluster.n);
-  const short = health.filter(({ unreadable, unwritable }) => unreadable.length + unwritable.length > 0);
-  if (warning === null && short.length === 0)
-    return <p className={styles["hint"]}>Every key has enough reachable replicas to be read and written.</p>;
   return (
     <section className={styles["health"]} aria-label="Keys at risk">
-      {warning !== null && (
-        <p className={cx(styles["verdict"], styles["warning"])}>
-          <TriangleAlert aria-hidden className={styles["icon"]} /> {warning}
-        </p>
-      )}
-      {short.map((side) => (
-        <Short key={side.side.join()} health={side} of={keys.length} isSplit={sides.length > 1} />
+      {warning !== null && <VerdictLine tone="warning" text={warning} />}
+      {risks.map((risk, place) => (
+        // The place is the key, so that a list stays open while its count changes.
+        // oxlint-disable-next-line react/no-array-index-key
+        <Risk key={place} {...risk} />
       ))}
     </section>
   );
@@ -51,42 +37,28 @@ export function HealthPanel(props: {
 
 const listedMax = 40;
 
-function Short(props: { readonly health: SideHealth; readonly of: number; readonly isSplit: boolean }) {
-  const { side, unreadable, unwritable } = props.health;
+function Risk({ keys, ...verdict }: Verdict) {
   const [isOpen, setOpen] = useState(false);
-  const [more, fewer] =
-    unreadable.length > unwritable.length ? [unreadable, unwritable] : [unwritable, unreadable];
-  const cannot = unreadable === more ? "read" : "written";
-  const both =
-    fewer.length === more.length ? "read or written" : `${cannot}${describeRemainder(fewer, cannot)}`;
+  if (keys === undefined) return <VerdictLine {...verdict} />;
   return (
     <div>
-      <p className={cx(styles["verdict"], styles["warning"])}>
-        <TriangleAlert aria-hidden className={styles["icon"]} />
-        <span>
-          {props.isSplit && `On the side of ${nodesLabel(side)}: `}
-          {plural(more.length, "key")} of {props.of} cannot be {both}: too few of their replicas are
-          reachable.{" "}
-          <Button variant="quiet" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-            {isOpen ? "Hide them" : "Which"}
-          </Button>
-        </span>
-      </p>
+      <VerdictLine {...verdict}>
+        <Button variant="quiet" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {isOpen ? "Hide them" : "Which"}
+        </Button>
+      </VerdictLine>
       {isOpen && (
         <ul className={styles["atRisk"]}>
-          {more.slice(0, listedMax).map((key) => (
+          {keys.slice(0, listedMax).map((key) => (
             <li key={key}>
               <button type="button" onClick={() => openKey(key, false)}>
                 {key}
               </button>
             </li>
           ))}
-          {more.length > listedMax && <li>and {more.length - listedMax} more</li>}
+          {keys.length > listedMax && <li>and {keys.length - listedMax} more</li>}
         </ul>
       )}
     </div>
   );
 }
-
-const describeRemainder = (fewer: readonly Key[], cannot: string) =>
-  fewer.length === 0 ? "" : `, ${fewer.length} of them not ${cannot === "read" ? "written" : "read"} either`;

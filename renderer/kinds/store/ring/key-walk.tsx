@@ -1,31 +1,29 @@
-/** The walk from a key in words, and whether its owners can answer. */
-import { ChevronRight, CircleCheck, TriangleAlert } from "lucide-react";
+/** The walk from a key in words, and whether its requests work. */
+import { ChevronRight } from "lucide-react";
 import { Fragment } from "react";
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
 import type { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { SessionModel } from "../../../../shared/trace/state/model.ts";
-import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
 import { cx } from "../../../base/ui/cx.ts";
 import { isHalted, shownNodes } from "../../../base/nodes.ts";
-import { nodesLabel } from "../../../../shared/trace/faults/labels.ts";
 import { ownersOn, type WalkStep, turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
-import { reachingGroups, quorumWarning, verdictsOn } from "./health.ts";
+import { verdictsOf } from "./health.ts";
+import { useAvailability, VerdictLine } from "./verdict-line.tsx";
 import styles from "./ring.module.css";
 import { skipReason } from "../../../../shared/kinds/store/pictures/ring/zone-words.ts";
 
 export function KeyWalk(props: {
   readonly model: SessionModel;
-  readonly cluster: Replication;
   readonly keyName: string;
   readonly ring: Ring;
   readonly steps: readonly WalkStep[];
 }) {
-  const { model, cluster, keyName, ring, steps } = props;
+  const { model, keyName, ring, steps } = props;
   const position = ring.position(asKey(keyName));
   const nodes = shownNodes(model);
   const statusOf = (node: string) => nodes.find((candidate) => candidate.node === node)?.status ?? "stopped";
   const owners = ownersOn(steps);
-  const sides = reachingGroups(model);
+  const availability = useAvailability(model);
   return (
     <section className={styles["key"]} aria-label={`Replicas of ${keyName}`}>
       <p>
@@ -58,24 +56,10 @@ export function KeyWalk(props: {
           );
         })}
       </ol>
-      {verdictsOn(owners, (node) => statusOf(node) === "running", sides, cluster).map((verdict) => {
-        const warning = quorumWarning(verdict, { ...cluster, n: owners.length });
-        const Icon = warning === null ? CircleCheck : TriangleAlert;
-        const where = sides.length > 1 ? `On the side of ${nodesLabel(verdict.side)}: ` : "";
-        return (
-          <p
-            key={verdict.side.join()}
-            className={cx(styles["verdict"], warning !== null && styles["warning"])}
-          >
-            <Icon aria-hidden className={styles["icon"]} />
-            <span>
-              {where}
-              {warning ??
-                `${verdict.live.length} of ${owners.length} replicas can respond: reads and writes work.`}
-            </span>
-          </p>
-        );
-      })}
+      {availability &&
+        verdictsOf(availability, asKey(keyName)).map((verdict) => (
+          <VerdictLine key={verdict.text} {...verdict} />
+        ))}
     </section>
   );
 }

@@ -57,13 +57,7 @@ export function RingFolds(props: FoldsProps) {
       <Fold title="Follow a key">
         <KeyField {...props} />
         {followed !== null && (
-          <KeyWalk
-            model={model}
-            cluster={cluster}
-            keyName={followed.key}
-            ring={real}
-            steps={followed.steps}
-          />
+          <KeyWalk model={model} keyName={followed.key} ring={real} steps={followed.steps} />
         )}
       </Fold>
       <Fold title="Try a join or a leave">

@@ -1,107 +1,110 @@
-/** Says what the loss of a zone leaves of each key, or would leave. It is counted over all ranges of the ring. */
-import { type Ring, ringSize } from "../../../../shared/kinds/store/ring/ring.ts";
-import { ringIn } from "../../../../shared/kinds/store/trace/owners.ts";
-import { groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
-import { nodeOf } from "../../../../shared/kinds/store/trace/raft/state.ts";
-import { memoise } from "../../../../shared/memoise.ts";
+/** Says what the loss of a zone leaves of each key, or would leave, as the model of availability has it. */
+import {
+  type Availability,
+  availabilityIn,
+  type Protocol,
+} from "../../../../shared/kinds/store/trace/availability/availability.ts";
+import type { Outcome } from "../../../../shared/kinds/store/trace/availability/outcome.ts";
+import { type Shares, sharesOf } from "../../../../shared/kinds/store/trace/availability/shares.ts";
+import { afterFailures } from "../../../../shared/kinds/store/trace/availability/situation.ts";
+import { describeDoubt, describeShares } from "../../../../shared/kinds/store/trace/availability/words.ts";
+import { Cache, oncePer } from "../../../../shared/memoise.ts";
 import { listed } from "../../../../shared/text/listed.ts";
-import { capitalised, percent, plural } from "../../../../shared/text/phrases.ts";
-import type { SessionModel } from "../../../../shared/trace/state/model.ts";
+import { asSentence, plural } from "../../../../shared/text/phrases.ts";
 import type { ZoneSituation } from "../../../base/kind-views.ts";
 
-type Left = Pick<ZoneSituation, "zones" | "left">;
-
-/** By N: the share of the ring that each list of owners has. */
-const rangesOf = memoise((_ring: Ring) => new Map<number, Map<readonly string[], number>>());
-
-function sharesOf(ring: Ring, n: number): ReadonlyMap<readonly string[], number> {
-  const known = rangesOf(ring);
-  if (known.has(n)) return known.get(n)!;
-  const shares = new Map<readonly string[], number>();
-  for (const [index, { position }] of ring.points.entries()) {
-    const length = (position - ring.points.at(index - 1)!.position + ringSize) % ringSize;
-    const owners = ring.ownersAt(position, n);
-    shares.set(owners, (shares.get(owners) ?? 0) + length / ringSize);
-  }
-  known.set(n, shares);
-  return shares;
-}
+type Zones = ZoneSituation["zones"];
+type Sight = Pick<ZoneSituation, "zones" | "side">;
 
 const zonesNamedMax = 3;
 
-/** "in eu-a and eu-b" if exactly their nodes are left. */
-function placeOf({ zones, left }: Left): string {
-  const names = [...new Set(left.map((node) => zones.get(node)!))];
-  const isExact = [...zones].every(([node, zone]) => left.includes(node) === names.includes(zone));
-  return isExact && names.length <= zonesNamedMax ? `in ${listed(names)}` : "within reach";
+/** "in eu-a and eu-b" if these are exactly their nodes, and not all nodes. */
+function placeOf(zones: Zones, nodes: readonly string[]): string | null {
+  const names = [...new Set([...zones].flatMap(([node, zone]) => (nodes.includes(node) ? zone : [])))];
+  const isExact = [...zones].every(([node, zone]) => nodes.includes(node) === names.includes(zone));
+  return isExact && nodes.length < zones.size && names.length <= zonesNamedMax ? `in ${listed(names)}` : null;
 }
 
-const someKeys = (share: number) =>
-  share > 1 - 1e-9
-    ? "all keys"
-    : `${share < 0.01 ? "under 1 %" : percent(Math.min(share, 0.99))} of the keys`;
+const only = <Is extends Outcome["is"]>({ outcomes }: Shares, is: Is): Extract<Outcome, { is: Is }>[] =>
+  outcomes.filter((outcome): outcome is Extract<Outcome, { is: Is }> => outcome.is === is);
 
-export function describeReplicas(ring: Ring, n: number, quorum: number, situation: Left): string {
-  const { zones, left } = situation;
-  const ranges = [...sharesOf(ring, n)];
-  const all = ranges[0]![0].length;
-  const tooFew = quorum === 1 ? "no replica" : `fewer than ${quorum} replicas`;
-  const survival = (stays: (node: string) => boolean) => {
-    const counts = ranges.map(([owners]) => owners.filter(stays).length);
-    const short = ranges.reduce((sum, [, share], index) => sum + (counts[index]! < quorum ? share : 0), 0);
-    return { least: Math.min(...counts), most: Math.max(...counts), short };
+/** The fewest and the most replicas or voters that respond, among the requests that work. */
+function respondingIn(shares: Shares): { least: number; most: number; of: number } {
+  const counts = only(shares, "working").toSorted((a, b) => a.responding.length - b.responding.length);
+  return {
+    least: counts[0]?.responding.length ?? 0,
+    most: counts.at(-1)?.responding.length ?? 0,
+    of: counts[0]?.of ?? 0,
   };
-  if (ring.nodes.some((node) => !left.includes(node))) {
-    const { least, most, short } = survival((node) => left.includes(node));
-    if (least < quorum) return `${capitalised(someKeys(short))} have ${tooFew} ${placeOf(situation)}.`;
-    return `Every key still has ${least < most ? "at least " : ""}${least} of its ${plural(all, "replica")} ${placeOf(situation)}.`;
-  }
-  const [worst] = [...new Set(zones.values())]
-    .map((zone) => ({ zone, ...survival((node) => zones.get(node) !== zone) }))
-    .sort((a, b) => b.short - a.short || a.least - b.least);
-  const { zone, least, short } = worst!;
-  return least < quorum
-    ? `Losing ${zone} would leave ${someKeys(short)} with ${tooFew}.`
-    : `If any zone is lost, every key keeps ${least} of its ${plural(all, "replica")}.`;
 }
 
-/** Of the group that is worst off. */
-function describeVoters(groups: readonly (readonly string[])[], situation: ZoneSituation): string | null {
-  const { zones, left } = situation;
-  const isWhole = groups.flat().every((node) => left.includes(node));
-  const losses = isWhole ? [...new Set(zones.values())] : [null];
-  const [worst] = groups
-    .flatMap((voters) =>
-      losses.map((zone) => {
-        const { length } = voters.filter((node) => left.includes(node) && zones.get(node) !== zone);
-        return {
-          zone,
-          count: `${length} of ${plural(voters.length, "voter")}`,
-          lead: 2 * length - voters.length,
-        };
-      }),
-    )
-    .sort((a, b) => a.lead - b.lead);
-  if (worst === undefined) return null;
-  const { zone, count, lead } = worst;
-  if (!isWhole) return `Raft has ${count} ${placeOf(situation)}: ${lead > 0 ? "a" : "no"} majority.`;
-  return lead > 0
-    ? `If any zone is lost, Raft keeps a majority of its voters.`
-    : `Losing ${zone} would leave ${count}: no majority.`;
+/** "1 of 3 voters", if a group has no majority. */
+function minorityIn(shares: Shares): string | undefined {
+  const [short] = only(shares, "failing").flatMap(({ failure }) =>
+    failure.kind === "majority" ? failure : [],
+  );
+  return short && `${short.responding} of ${plural(short.of, "voter")}`;
 }
 
-export function describeZones(
-  model: SessionModel,
-  situation: ZoneSituation,
-  usesRaft: boolean,
+const needsFallbacks = ({ situation: { isSloppy, replication } }: Availability, least: number): boolean =>
+  isSloppy && least < Math.max(replication.r, replication.w);
+
+function describePresent(
+  availability: Availability,
+  protocol: Protocol,
+  { zones, side }: Sight,
 ): string | null {
-  if (situation.left.length === 0) return null;
-  if (usesRaft)
-    return describeVoters(
-      groupsOf(model).map(({ configuration }) => configuration.voters.map(nodeOf)),
-      situation,
-    );
-  const { n = 0, r = 0, w = 0, virtualNodes = 0 } = model.replication ?? {};
-  const ring = virtualNodes > 0 ? ringIn(model) : null;
-  return ring === null || ring.nodes.length < 2 ? null : describeReplicas(ring, n, Math.max(r, w), situation);
+  const shares = sharesOf(
+    availability,
+    protocol,
+    availability.situation.running.filter((node) => side.includes(node)),
+  );
+  const [ofSide, minority] = [placeOf(zones, side), minorityIn(shares)];
+  if (minority !== undefined) return `Raft has ${minority} ${ofSide ?? "within reach"}: no majority.`;
+  const failures = describeShares(shares, protocol, "fail");
+  if (failures !== null) return asSentence(ofSide === null ? failures : `${ofSide}, ${failures}`);
+  const [unknown] = only(shares, "unknown");
+  if (unknown !== undefined) return `Availability is not known: ${describeDoubt(unknown.doubt)}.`;
+  const { least, most, of } = respondingIn(shares);
+  if (only(shares, "working").every((outcome) => outcome.responding.length === outcome.of)) return null;
+  const responding = new Set(only(shares, "working").flatMap((outcome) => outcome.responding));
+  const place = placeOf(zones, protocol === "raft" ? side : [...responding]) ?? "within reach";
+  if (protocol === "raft") return `Raft has ${least} of ${plural(of, "voter")} ${place}: a majority.`;
+  if (needsFallbacks(availability, least))
+    return "Every key can still be read and written, some only with fallback nodes.";
+  return `Every key still has ${least < most ? "at least " : ""}${least} of its ${plural(of, "replica")} ${place}.`;
+}
+
+/** Of the zone whose loss would do the most harm. */
+function describeLoss(availability: Availability, protocol: Protocol, zones: Zones): string {
+  const losses = [...Map.groupBy(zones.keys(), (node) => zones.get(node)!)].map(([zone, nodes]) => {
+    const shares = sharesOf(availabilityIn(afterFailures(availability.situation, nodes)), protocol);
+    return { zone, shares, harm: shares.failing.read + shares.failing.write, ...respondingIn(shares) };
+  });
+  const { zone, shares, least, of } = losses.toSorted((a, b) => b.harm - a.harm || a.least - b.least)[0]!;
+  const minority = minorityIn(shares);
+  if (minority !== undefined) return `Losing ${zone} would leave ${minority}: no majority.`;
+  const failures = describeShares(shares, protocol, "would fail");
+  if (failures !== null) return `Without ${zone}, ${failures}.`;
+  // An election is expected after the loss of a leader.
+  const unknown = losses
+    .flatMap((loss) => only(loss.shares, "unknown"))
+    .find(({ doubt }) => doubt.kind !== "election");
+  if (unknown !== undefined)
+    return `It is not known whether a zone may be lost: ${describeDoubt(unknown.doubt)}.`;
+  if (protocol === "raft") return "If any zone is lost, Raft keeps a majority of its voters.";
+  return needsFallbacks(availability, least)
+    ? "If any zone is lost, every key can be read and written, some only with fallback nodes."
+    : `If any zone is lost, every key keeps ${least} of its ${plural(of, "replica")}.`;
+}
+
+const captionsOf = oncePer((_availability: Availability) => new Cache<string>(4));
+
+export function describeZones(availability: Availability, protocol: Protocol, sight: Sight): string | null {
+  const { zones, side } = sight;
+  if (side.length === 0 || zones.size < 2) return null;
+  return captionsOf(availability).of(
+    `${protocol} ${side.join()} ${[...zones].join()}`,
+    () => describePresent(availability, protocol, sight) ?? describeLoss(availability, protocol, zones),
+  );
 }

@@ -48,6 +48,9 @@ export const ackLevels = {
   synchronous: (n: number) => n,
 } as const;
 
+/** With blocking read repair: the number of owners that must hold the result of a read before it leaves. */
+export const holdersNeededBy = ({ n, r, w }: Quorum): number => Math.max(r, w, ackLevels.quorum(n));
+
 /** Returns the quorum of the request, or an error when the request could never be served. */
 export function checkRequest(
   request: ClientRequest,

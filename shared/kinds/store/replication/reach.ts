@@ -22,7 +22,7 @@ export function isReachable(view: ClusterView, self: NodeId, node: NodeId): bool
 
 /** The order in which `from` forwards a request to `owners`: first those in its own zone. */
 export function nearestFirst(
-  { ring: { zones } }: ClusterView,
+  { ring: { zones } }: Pick<ClusterView, "ring">,
   from: NodeId,
   owners: readonly NodeId[],
 ): readonly NodeId[] {
@@ -45,11 +45,12 @@ export function fallbacksLeft(
   { request, placement, fallbacks }: Pick<Pending, "request" | "placement" | "fallbacks">,
 ): NodeId[] {
   const walk = view.placement(request.key, view.ring.nodes.length).owners;
-  return walk.filter(
+  return fallbacksOn(walk, placement).filter(
     (node) =>
-      !placement.owners.includes(node) &&
-      !placement.pending.includes(node) &&
-      !fallbacks.some((taken) => taken.node === node) &&
-      (node === self || view.status(node) === "alive"),
+      !fallbacks.some((taken) => taken.node === node) && (node === self || view.status(node) === "alive"),
   );
 }
+
+/** Of all nodes in the order of a key's walk, those that are not asked anyway. */
+export const fallbacksOn = (walk: readonly NodeId[], { owners, pending }: Placement): NodeId[] =>
+  walk.filter((node) => !owners.includes(node) && !pending.includes(node));

@@ -32,7 +32,7 @@ import {
   PendingList,
   recordAck,
 } from "./pending.ts";
-import { describeResyncs } from "./quorum.ts";
+import { describeResyncs, holdersNeededBy } from "./quorum.ts";
 import { isReachable, fallbacksLeft } from "./reach.ts";
 import { type Answer, repairAnswer } from "./read-repair.ts";
 import { contextSeen, sessionAllows } from "./session.ts";
@@ -71,13 +71,13 @@ export class ReadPath {
     const { node, view, config } = this.#options;
     const { quorum, placement } = start;
     const failed = placement.owners.filter((owner) => !this.#canAnswer(placement, owner));
-    const { n, r, w } = quorum;
+    const { r } = quorum;
     const isForWrite = start.resumeWrite !== undefined;
     const isBlocking = config.readRepair === "blocking" && !isForWrite;
     const deadline = isForWrite ? this.#halfTime(start) : this.#endOf(start);
     const read: PendingRead = Object.assign(openPending(start, r, failed, deadline), {
       answers: [],
-      holdersNeeded: isBlocking ? Math.max(r, w, Math.floor(n / 2) + 1) : 0,
+      holdersNeeded: isBlocking ? holdersNeededBy(quorum) : 0,
       chosen: null,
       forgotten: emptyClock,
       askAt: null,

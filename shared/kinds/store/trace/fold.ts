@@ -14,16 +14,22 @@ import { foldRaft, noRaft, numberIn, type RaftState } from "./raft/state.ts";
 import { conflictsOf, foldSiblings, type ModelConflict, type SiblingsState } from "./replicas/conflicts.ts";
 import { changesRole } from "./raft/role-spans.ts";
 import { type DetailOf, detailOf, isLab, isLocal } from "../../../events/typed.ts";
+import { foldService, type Service, usualService } from "./availability/service.ts";
 import { zoneToldBy } from "../../../trace/zones.ts";
 
-interface StoreState extends SiblingsState, DigestState {
+/** The part that decides where requests go. */
+export interface RoutingState {
   /** Null unless the session has a cluster of the store. */
   replication: Replication | null;
   raft: RaftState;
-  /** Versions that last-write-wins threw away, each once, by key and dot. */
-  readonly losses: Map<string, Loss>;
   /** The newest report of each node on each move, finished ones included, by both names. */
   readonly moves: Map<string, ModelMove>;
+  service: Service;
+}
+
+interface StoreState extends RoutingState, SiblingsState, DigestState {
+  /** Versions that last-write-wins threw away, each once, by key and dot. */
+  readonly losses: Map<string, Loss>;
 }
 
 interface StoreModel extends Readonly<Omit<StoreState, "siblings" | keyof DigestState>>, DigestModel {
@@ -42,19 +48,24 @@ export const storeFold = {
     changesRole(event) ? `group ${numberIn(event, "group")}` : null,
 } as const;
 
+export const emptyRoutingState = (): RoutingState => ({
+  replication: null,
+  raft: noRaft,
+  moves: new Map(),
+  service: usualService,
+});
+
 function emptyStoreState(): StoreState {
   return {
-    replication: null,
-    raft: noRaft,
+    ...emptyRoutingState(),
     siblings: new Map(),
     losses: new Map(),
-    moves: new Map(),
     ...emptyDigests(),
   };
 }
 
 function storeModelOf(state: StoreState, nodes: ReadonlyMap<NodeId, ModelNode>): StoreModel {
-  const { replication, raft, losses, moves, digests, trees, isPart } = state;
+  const { replication, raft, losses, moves, service, digests, trees, isPart } = state;
   return {
     digests,
     trees,
@@ -63,26 +74,34 @@ function storeModelOf(state: StoreState, nodes: ReadonlyMap<NodeId, ModelNode>):
     raft,
     losses,
     moves,
+    service,
     conflicts: conflictsOf(state, ownershipIn({ replication, moves, nodes })),
   };
 }
 
-function foldStore(state: StoreState & Pick<CommonState, "cluster">, event: RecordedEvent): void {
+function foldStore(state: StoreState & CommonState, event: RecordedEvent): void {
   if (state.cluster !== null && !isStore(state.cluster)) return;
-  const { name, op, key } = event;
+  const { name, key } = event;
   foldSiblings(state, event);
   foldDigests(state, event);
+  foldRouting(state, event);
+  if (name === "discarded" && key !== undefined) {
+    const { dot = "" } = detailOf(event, name);
+    if (!state.losses.has(`${key}\n${dot}`)) state.losses.set(`${key}\n${dot}`, lossOf(event, dot));
+  }
+}
+
+/** The common state must have taken the event before. */
+export function foldRouting(state: RoutingState & CommonState, event: RecordedEvent): void {
+  const { name, op } = event;
   state.raft = foldRaft(state.raft, event);
+  state.service = foldService(state, event);
   foldZones(state, event);
   if (startsCluster(event)) state.replication = replicationOf(detailOf(event, "cluster"));
   else if (isPresent(event)) foldRing(state, event, detailOf(event, "present"));
   else if (name === "move" && op === "internal") foldMove(state, event);
   else if (isLocal(event, "start")) outdateMoves(state, event.node);
   else if (isLab(event, "restart")) outdateMoves(state, detailOf(event, "restart").node);
-  else if (name === "discarded" && key !== undefined) {
-    const { dot = "" } = detailOf(event, name);
-    if (!state.losses.has(`${key}\n${dot}`)) state.losses.set(`${key}\n${dot}`, lossOf(event, dot));
-  }
 }
 
 const replicationOf = (detail: DetailOf<"cluster">): Replication => ({
@@ -96,7 +115,7 @@ const replicationOf = (detail: DetailOf<"cluster">): Replication => ({
   ...(detail.zoneAware === false && { ignoresZones: true }),
 });
 
-function foldZones(state: StoreState, event: RecordedEvent): void {
+function foldZones(state: RoutingState, event: RecordedEvent): void {
   const { replication } = state;
   const told = replication?.ignoresZones ? null : zoneToldBy(event);
   const news = told === null ? detailOf(event, "move").zones : { [told[0]]: told[1] };
@@ -118,7 +137,11 @@ function byPrefix(replication: Detail | undefined, field: string): Record<string
  * The moves that made the ring were not recorded, so each node's place stands for one that is over and moved no keys.
  * The moves that this node still carries out are restated next.
  */
-function foldRing({ moves }: StoreState, { node, at, id }: RecordedEvent, detail: DetailOf<"present">): void {
+function foldRing(
+  { moves }: RoutingState,
+  { node, at, id }: RecordedEvent,
+  detail: DetailOf<"present">,
+): void {
   const over = {
     node,
     kind: "join",
@@ -137,12 +160,12 @@ function foldRing({ moves }: StoreState, { node, at, id }: RecordedEvent, detail
   }
 }
 
-function outdateMoves({ moves }: StoreState, node: string | undefined): void {
+function outdateMoves({ moves }: RoutingState, node: string | undefined): void {
   for (const [names, move] of moves)
     if (move.node === node) moves.set(names, { ...move, isOfEarlierLife: true });
 }
 
-function foldMove(state: StoreState, event: RecordedEvent): void {
+function foldMove(state: RoutingState, event: RecordedEvent): void {
   const {
     about,
     kind = "",

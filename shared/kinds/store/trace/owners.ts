@@ -48,10 +48,15 @@ interface Placing {
 
 export type Members = Placing & Pick<CommonModel, "nodes">;
 
+/** By the node that moves, the newest report of any node. */
+export function newestMoves(moves: Placing["moves"]): ReadonlyMap<NodeId, ModelMove> {
+  const inOrder = [...moves.values()].sort((a, b) => a.epoch - b.epoch || a.at - b.at);
+  return new Map(inOrder.map((move) => [move.about, move]));
+}
+
 /** A node owns keys from the switch of its join to the switch of its leave. A dead node keeps its place. */
 function onRing({ replication, moves }: Placing, nodes: readonly NodeId[]): readonly NodeId[] {
-  const inOrder = [...moves.values()].sort((a, b) => a.epoch - b.epoch || a.at - b.at);
-  const newest = new Map(inOrder.map((move) => [move.about, move]));
+  const newest = newestMoves(moves);
   return nodes.filter((node) => {
     const move = newest.get(node);
     if (move === undefined) return replication?.founders?.includes(node) ?? true;
@@ -91,3 +96,7 @@ export const refillOf = ({ moves }: Placing, node: NodeId): Refill =>
 /** Whether Raft keeps the key, unless a request says otherwise. */
 export const isStrongIn = (replication: Replication | null, key: string): boolean =>
   isStrongKey(replication?.consistency ?? {}, key);
+
+/** Keys are placed on the ring and repaired by Merkle trees, unless all of them are strong. */
+export const isAllStrong = (rules: Replication["consistency"]): boolean =>
+  rules[""] === "strong" && !Object.values(rules).includes("eventual");

@@ -106,7 +106,7 @@ export class Placements {
     const known = (this.#known[replicas] ??= new Map());
     let placement = known.get(key);
     if (placement) return placement;
-    placement = this.#compute(key, n);
+    placement = this.at(this.#ring.position(key), n);
     if (known.size >= keptMax) known.clear();
     known.set(key, placement);
     return placement;
@@ -121,10 +121,11 @@ export class Placements {
     return isAhead ? { before: ring, after: other } : { before: other, after: ring };
   }
 
-  #compute(key: Key, n: number): Placement {
-    const owners = this.#ring.owners(key, n);
+  /** The placement of all keys that lie at `position`. */
+  at(position: number, n: number): Placement {
+    const owners = this.ring.ownersAt(position, n);
     if (this.#others.length > 0) {
-      const lists = this.#others.map((ring) => ring.owners(key, n));
+      const lists = this.#others.map((ring) => ring.ownersAt(position, n));
       return this.#placement(owners, lists);
     }
     let placement = this.#stable.get(owners);

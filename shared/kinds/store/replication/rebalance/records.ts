@@ -71,7 +71,7 @@ const moving: ReadonlySet<Phase> = new Set(["joining", "entering", "leaving", "e
 /** True when the node is in the preference lists that count. */
 export const isCounted = ({ phase }: TopologyRecord) => counted.has(phase);
 /** True when the node keeps its place on the ring, or is getting one. */
-export const isStaying = ({ phase }: TopologyRecord): boolean =>
+export const isStaying = ({ phase }: Pick<TopologyRecord, "phase">): boolean =>
   phase !== "leaving" && phase !== "exiting" && phase !== "left";
 /** True when the ring will change when this move ends. */
 export const isMoving = ({ phase }: TopologyRecord) => moving.has(phase);

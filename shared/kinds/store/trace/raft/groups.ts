@@ -15,7 +15,7 @@ export interface RaftGroup {
   readonly unheard: readonly string[];
 }
 
-export const groupOfKey = ({ splits }: RaftState, key: string): number =>
+export const groupOfKey = ({ splits }: Pick<RaftState, "splits">, key: string): number =>
   splits.filter((first) => first <= key).length;
 
 export function groupsOf({ raft, nodes }: Pick<SessionModel, "raft" | "nodes">): RaftGroup[] {

@@ -3,7 +3,9 @@ import { describe, expect, it } from "vitest";
 import { captionOf, headlineOf, middleOf } from "../../../../../shared/kinds/store/pictures/ring/captions.ts";
 import { sceneOf } from "../../../../../renderer/kinds/store/ring/scene.ts";
 import type { RingSubject } from "../../../../../shared/kinds/store/pictures/ring/subject.ts";
-import { describeReplicas } from "../../../../../renderer/kinds/store/ring/zone-caption.ts";
+import type { Situation } from "../../../../../shared/kinds/store/trace/availability/situation.ts";
+import { blocked, settled } from "../../../../shared/kinds/store/trace/availability/situations.ts";
+import { describeZones } from "../../../../../renderer/kinds/store/ring/zone-caption.ts";
 import { drawFrom } from "../../../../../shared/draw.ts";
 import { detailOf } from "../../../../../shared/events/typed.ts";
 import { asKey, asNodeId } from "../../../../../shared/ids.ts";
@@ -96,11 +98,20 @@ function cluster(letters: string, isAware = true) {
   return { zones, ring: Ring.of([...zones.keys()], 150, isAware ? Object.fromEntries(zones) : undefined) };
 }
 
-const sentence = (letters: string, lost: string, isAware = true, n = 3) => {
+function sentence(
+  letters: string,
+  lost: string,
+  isAware = true,
+  n = 3,
+  more: Partial<Situation> = {},
+): string {
   const { zones, ring } = cluster(letters, isAware);
-  const left = ring.nodes.filter((node) => !lost.includes(node.at(-1)!));
-  return describeReplicas(ring, n, Math.floor(n / 2) + 1, { zones, left });
-};
+  const side = ring.nodes.filter((node) => !lost.includes(node.at(-1)!));
+  const majority = Math.floor(n / 2) + 1;
+  const settings = { n, r: majority, w: majority, ...(ring.zones && { zones: ring.zones }) };
+  const availability = settled(letters.length, settings, { running: side, ...more });
+  return describeZones(availability, "ring", { zones, side })!;
+}
 
 describe("the sentence below the zones", () => {
   it("counts the replicas that are left", () => {
@@ -110,15 +121,24 @@ describe("the sentence below the zones", () => {
     expect(sentence("abcabc", "36", true, 5)).toBe(
       "Every key still has at least 3 of its 5 replicas in eu-a and eu-b.",
     );
-    expect(sentence("abcabc", "2356")).toBe("All keys have fewer than 2 replicas in eu-a.");
-    expect(sentence("aaab", "")).toBe("Losing eu-a would leave all keys with fewer than 2 replicas.");
+    expect(sentence("abcabc", "2356")).toBe("In eu-a, reads and writes fail for all keys.");
+    expect(sentence("aaab", "")).toBe("Without eu-a, reads and writes would fail for all keys.");
+  });
+
+  it("knows of single links, and of sloppy quorums", () => {
+    expect(sentence("abcabc", "", true, 3, { links: blocked("12", "13", "23") })).toMatch(
+      /^Reads and writes fail for 1\d % of the keys\.$/,
+    );
+    expect(sentence("abcabc", "2356", true, 3, { isSloppy: true })).toBe(
+      "Every key can still be read and written, some only with fallback nodes.",
+    );
   });
 
   it("has the share of the keys that lose their quorum without zone-aware placement", () => {
     const { ring } = cluster("abcabc", false);
     const sample = Array.from({ length: 5_000 }, (_, index) => ring.owners(asKey(`k${index}`), 3).join());
     const short = sample.filter((owners) => owners.includes("3") && owners.includes("6")).length / 50;
-    const [, share] = /^(\d+) % of the keys have fewer than 2 replicas in eu-a and eu-b/.exec(
+    const [, share] = /^In eu-a and eu-b, reads and writes fail for (\d+) % of the keys/.exec(
       sentence("abcabc", "36", false),
     )!;
     expect(Math.abs(Number(share) - short)).toBeLessThan(2);
