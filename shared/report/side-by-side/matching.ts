@@ -12,7 +12,7 @@ export type MeasuredPhase = Phase & { readonly figures: PhaseFigures };
 /** For each column, the phase in each run that has it. */
 export type MatchedPhase = readonly (readonly MeasuredPhase[])[];
 
-const hasRequests = (phase: Phase): phase is MeasuredPhase => (phase.figures?.requests ?? 0) > 0;
+const isMeasured = (phase: Phase): phase is MeasuredPhase => phase.figures !== null;
 
 interface Keyed {
   readonly key: string;
@@ -59,14 +59,14 @@ function aligned(left: readonly Keyed[], right: readonly Keyed[]): Keyed[] {
   return [...all, ...left.slice(l), ...right.slice(r)];
 }
 
-/** The phases with requests, in the order that they have in every run. Each column has its runs. */
+/** The phases with requests or anomalies, in the order that they have in every run. Each column has its runs. */
 export function matchPhases(columns: readonly (readonly RunFigures[])[]): MatchedPhase[] {
   return columns
     .flatMap((runs, column) => runs.map((run) => keyed(run, column)))
     .reduce(aligned, [])
     .map(({ members }) =>
       columns.map((_, index) =>
-        members.flatMap(({ column, phase }) => (column === index && hasRequests(phase) ? phase : [])),
+        members.flatMap(({ column, phase }) => (column === index && isMeasured(phase) ? phase : [])),
       ),
     )
     .filter((matched) => matched.flat().length > 0);

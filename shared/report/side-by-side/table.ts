@@ -1,49 +1,36 @@
 /**
  * A table of runs side by side: what the clients saw in each phase, and in all. The terminal, the window and the
  * exported page print the same table. A column has one run for each seed. Columns may have different phases.
+ * The rows are those of the table of phases (shared/trace/impact/measures.ts).
  */
-import { capitalised } from "../../text/phrases.ts";
+import { capitalised, withCommas } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
-import type { Figures } from "../../trace/impact/figures.ts";
-import type { PhaseFigures, PhasePart } from "../../trace/impact/phase-figures.ts";
 import {
-  failedLaterLabel,
-  hasLateFailures,
-  keyOfPart,
-  partsIn,
-  recoveryCell,
-} from "../../trace/impact/phase-table.ts";
+  failedMeasure,
+  latencyMeasures,
+  type Measure,
+  measures,
+  type Reading,
+} from "../../trace/impact/measures.ts";
+import type { PhasePart } from "../../trace/impact/phase-figures.ts";
+import { caveatsOf, partOfPhase, partsIn } from "../../trace/impact/phase-table.ts";
 import { harmOf, worstOf } from "../../trace/impact/phases.ts";
-import {
-  anomalyLabels,
-  caveats,
-  describeUnseen,
-  hasRetries,
-  noFigure,
-  retriesNote,
-} from "../../trace/impact/table.ts";
-import { type MatchedPhase, matchPhases, type MeasuredPhase } from "./matching.ts";
-import {
-  attemptsRow,
-  countRow,
-  describeRange,
-  recoveryRow,
-  type Row,
-  type Samples,
-  shareRow,
-  timeRow,
-} from "./rows.ts";
+import { describeUnseen, noFigure, retriesNote } from "../../trace/impact/table.ts";
 import type { RunFigures } from "../../trace/outline/run-figures.ts";
+import { type MatchedPhase, matchPhases, type MeasuredPhase } from "./matching.ts";
+import { describeRange, type Row, rowOf } from "./rows.ts";
 
 /** Of more phases, the first and the worst are listed. */
 const phasesMax = 12;
-/** The phases have their medians only if one is this many times another. The same holds for zones. */
+/** The zones have their medians only if one is this many times another. */
 const slowerFactor = 2;
 /** Medians that are closer than this count as alike. */
 const slowerMs = 50;
 
 export interface Column {
   readonly title: string;
+  /** How a note names it, if another column has the same title. */
+  readonly name?: string;
   /** The conditions that only this column has. */
   readonly about?: readonly string[];
   /** True if its kind of node is not searched for anomalies, so that zero would be a guess. */
@@ -66,9 +53,6 @@ export interface SideBySide {
   readonly notes: readonly string[];
 }
 
-const kinds = ["reads", "writes"] as const;
-type Kind = (typeof kinds)[number];
-
 // Seeds differ by milliseconds.
 const rounded = (ms: number): string => duration(ms < 1_000 ? Math.round(ms) : Math.round(ms / 100) * 100);
 
@@ -80,101 +64,106 @@ function describeLength(found: readonly MeasuredPhase[]): string {
   return `for ${range}${lengths.length < found.length ? ", or until the end" : ""}`;
 }
 
-function differSharply(all: readonly Pick<Figures, Kind>[], kind: Kind): boolean {
-  const medians = all.flatMap((each) => each[kind]?.medianMs ?? []);
+const isZone = ({ kind }: PhasePart): boolean => kind === "zone";
+
+/** Whether the zones of a phase without faults differ sharply in this median. */
+function differsByZone({ readPart }: Measure, phase: MeasuredPhase): boolean {
+  const medians = phase.figures.parts.filter(isZone).flatMap((zone) => readPart!(zone, phase).value ?? []);
   const fastest = Math.min(...medians);
-  return medians.some((ms) => ms >= Math.max(fastest * slowerFactor, fastest + slowerMs));
+  return (
+    phase.faults.length === 0 &&
+    medians.some((ms) => ms >= Math.max(fastest * slowerFactor, fastest + slowerMs))
+  );
 }
 
-const zonesAmong = (parts: readonly PhasePart[]): PhasePart[] => parts.filter(({ kind }) => kind === "zone");
-
-/** The kinds of request whose median differs sharply: between phases or columns, and between the zones of a phase without faults. */
-interface Slowed {
-  readonly overall: readonly Kind[];
-  readonly byZone: readonly Kind[];
+/** What all sections of a table share. */
+interface Layout {
+  readonly columns: readonly Column[];
+  /** The medians that are also given for each zone. */
+  readonly byZone: readonly Measure[];
+  /** The highest p99. It fills a bar, so that all latencies have one scale. */
+  readonly slowestMs: number;
 }
 
-function phaseSection(matched: MatchedPhase, place: number, slowed: Slowed): Section {
+function measureRow(
+  { label, tone, isTime }: Measure,
+  readings: readonly (readonly Reading[])[],
+  { columns, slowestMs }: Layout,
+): Row {
+  const known = readings.map((seeds, index) =>
+    tone === "anomaly" && columns[index]!.lacksAnomalies === true
+      ? seeds.filter(({ value }) => value)
+      : seeds,
+  );
+  return rowOf({ label, tone }, known, isTime ? slowestMs : 0);
+}
+
+/** The window unfolds a row on request. Here, failures are unfolded to zones and sides, and unequal medians to zones. */
+function unfoldedParts(measure: Measure, found: readonly MeasuredPhase[], { byZone }: Layout): PhasePart[] {
+  if (byZone.includes(measure)) return partsIn(found).filter(isZone);
+  const isUnfolded = measure === failedMeasure && found.some(({ figures }) => figures.failed > 0);
+  return isUnfolded ? partsIn(found).filter(({ kind }) => kind !== "node") : [];
+}
+
+function phaseSection(
+  matched: MatchedPhase,
+  place: number,
+  own: readonly Measure[],
+  layout: Layout,
+): Section {
   const found = matched.flat();
-  const samples = matched.map((seeds) => seeds.map(({ figures }) => figures));
-  const some = (has: (figures: PhaseFigures) => boolean): boolean => samples.flat().some(has);
-  const parts = partsIn(found).filter(({ kind }) => kind !== "node");
-  const at = (part: PhasePart): Samples<PhasePart> =>
-    samples.map((seeds) =>
-      seeds.flatMap((each) => each.parts.filter((own) => keyOfPart(own) === keyOfPart(part))),
-    );
-  const medianRows = (kind: Kind): Row[] => {
-    const zones = slowed.byZone.includes(kind) ? zonesAmong(parts) : [];
-    if (zones.length === 0 && !slowed.overall.includes(kind)) return [];
-    const ofZones = zones.map((zone) => ({
-      ...medianRow(kind, at(zone)),
-      label: `ok ${kind}, median at ${zone.name}`,
-    }));
-    return [medianRow(kind, samples), ...ofZones];
-  };
-  const limited = samples.map((seeds) => seeds.flatMap(({ queue }) => queue ?? []));
-  const rows = [
-    shareRow("failed in total", samples, (each) => each),
-    some(({ failed }) => failed > 0) &&
-      parts.map((part) => shareRow(`failed at ${part.name}`, at(part), (each) => each)),
-    found.some(hasLateFailures) &&
-      shareRow(failedLaterLabel, samples, ({ requests, failedLater }) => ({ requests, failed: failedLater })),
-    kinds.flatMap(medianRows),
-    attemptRows(samples),
-    limited.flat().length > 0 && countRow("longest queue", "plain", limited, (length) => length),
-    some(({ elections }) => elections > 0) &&
-      countRow("elections", "plain", samples, ({ elections }) => elections),
-    found.some((phase) => recoveryCell(phase).text !== "") && recoveryRow(matched),
-  ];
+  const rows = own
+    .filter(({ isShown }) => found.some(isShown))
+    .flatMap((measure) => [
+      measureRow(
+        measure,
+        matched.map((seeds) => seeds.map(measure.read)),
+        layout,
+      ),
+      ...unfoldedParts(measure, found, layout).map((part) => {
+        const read = (phase: MeasuredPhase): Reading | [] => {
+          const figures = partOfPhase(phase, part);
+          return figures === undefined ? [] : measure.readPart!(figures, phase);
+        };
+        const readings = matched.map((seeds) => seeds.flatMap(read));
+        return measureRow({ ...measure, label: `${measure.label} at ${part.name}` }, readings, layout);
+      }),
+    ]);
   const names = [...new Set(found.map(({ name }) => name))].join(", or ");
+  return { title: `Phase ${place + 1}: ${names} (${describeLength(found)})`, rows };
+}
+
+function wholeSection(layout: Layout): Section {
+  const samples = layout.columns.map(({ runs }) => runs.map(({ whole }) => whole));
+  const phases = layout.columns.flatMap(({ runs }) => runs.flatMap((run) => run.phases));
+  const requests = samples.map((seeds) =>
+    seeds.map(({ requests: value }) => ({ text: withCommas(value), isBad: false, value })),
+  );
+  // The headline has a number that is the same everywhere.
+  const isEqual = new Set(requests.flat().map(({ value }) => value)).size <= 1;
+  const rows = measures.flatMap((measure) => {
+    const { readWhole, isShown } = measure;
+    if (readWhole === undefined || (measure !== failedMeasure && !phases.some(isShown))) return [];
+    return measureRow(
+      measure,
+      samples.map((seeds) => seeds.map(readWhole)),
+      layout,
+    );
+  });
   return {
-    title: `Phase ${place + 1}: ${names} (${describeLength(found)})`,
-    rows: rows.flat().filter((row) => row !== false),
+    title: "Whole run",
+    rows: [...(isEqual ? [] : [rowOf({ label: "requests", tone: "plain" }, requests)]), ...rows],
   };
 }
 
-const attemptRows = (samples: Samples): Row[] =>
-  samples.flat().some(hasRetries) ? [attemptsRow(samples)] : [];
-
-const medianRow = (kind: Kind, samples: Samples<Pick<Figures, Kind>>, fullMs?: number): Row =>
-  timeRow(`ok ${kind}, median`, samples, (each) => each[kind]?.medianMs, fullMs);
-
-/** Conflicts and losses have a row only if one was found, as in the table of phases. All latencies have one scale. */
-function wholeSection(columns: readonly Column[], samples: Samples): Section {
-  const all = samples.flat();
-  const slowestMs = Math.max(...all.flatMap((each) => kinds.map((kind) => each[kind]?.p99Ms ?? 0)));
-  const searched = samples.map((seeds, index) => (columns[index]!.lacksAnomalies === true ? [] : seeds));
-  const requests = countRow("requests", "plain", samples, (each) => each.requests);
-  const rows = [
-    // The headline has a number that is the same everywhere.
-    ...(all.every((each) => each.requests === all[0]!.requests) ? [] : [requests]),
-    countRow("failed", "failure", samples, ({ failed }) => failed),
-    ...attemptRows(samples),
-    ...anomalyLabels
-      .filter(([kind]) =>
-        searched.flat().some(({ anomalies }) => kind === "stale read" || anomalies[kind] > 0),
-      )
-      .map(([kind, label]) => countRow(label, "anomaly", searched, ({ anomalies }) => anomalies[kind])),
-    ...kinds
-      .filter((kind) => all.some((each) => each[kind] !== null))
-      .flatMap((kind) => [
-        medianRow(kind, samples, slowestMs),
-        timeRow(`ok ${kind}, p99`, samples, (each) => each[kind]?.p99Ms, slowestMs),
-      ]),
-    timeRow("longest gap between successes", samples, ({ longestStallMs }) => longestStallMs),
-  ];
-  return { title: "Whole run", rows };
-}
-
-function caveatsOf(columns: readonly Column[]): string[] {
-  const found = columns.flatMap(({ title, runs }) =>
-    [...new Set<string>(runs.flatMap(({ whole }) => caveats[whole.witness]))].map((text) => ({
-      title,
-      text,
-    })),
+/** A caveat that holds for only some columns names them. */
+function caveatsByColumn(columns: readonly Column[]): string[] {
+  const ended = columns.filter(({ runs }) => runs.length > 0);
+  const found = ended.flatMap(({ title, name = title, runs }) =>
+    Array.from(new Set(runs.flatMap(({ phases }) => caveatsOf(phases))), (text) => ({ name, text })),
   );
   return [...Map.groupBy(found, ({ text }) => text)].flatMap(([text, own]) =>
-    own.length === columns.length ? text : own.map(({ title }) => `${title}: ${text}`),
+    own.length === ended.length || text === retriesNote ? text : own.map(({ name }) => `${name}: ${text}`),
   );
 }
 
@@ -195,17 +184,19 @@ export function sideBySide(columns: readonly Column[], { headline, conditions, n
     each.some((seeds, column) => seeds.length === 0 && whole[column]!.length > 0),
   );
   const found = listed.flat(2);
-  const measured = found.map(({ figures }) => figures);
-  const slowed = {
-    overall: kinds.filter((kind) => differSharply(measured, kind)),
-    byZone: kinds.filter((kind) =>
-      found.some(
-        ({ faults, figures }) => faults.length === 0 && differSharply(zonesAmong(figures.parts), kind),
-      ),
-    ),
+  const spans = [...whole.flat(), ...found.map(({ figures }) => figures)];
+  const layout = {
+    columns,
+    byZone: latencyMeasures
+      .map(({ median }) => median)
+      .filter((median) => found.some((phase) => differsByZone(median, phase))),
+    slowestMs: Math.max(...spans.flatMap(({ reads, writes }) => [reads?.p99Ms ?? 0, writes?.p99Ms ?? 0])),
   };
-  const sections = listed.map((each) => phaseSection(each, matched.indexOf(each), slowed));
-  // A run in which nothing was changed has one phase, which may only repeat the whole.
+  // A run's only phase would repeat the rows of the whole.
+  const own = measures.filter(
+    (each) => matched.length > 1 || !each.readWhole || each === failedMeasure || layout.byZone.includes(each),
+  );
+  const sections = listed.map((each) => phaseSection(each, matched.indexOf(each), own, layout));
   const isPlain = sections.length === 1 && sections[0]!.rows.length === 1 && found[0]!.faults.length === 0;
   const partlySeen = columns.flatMap(({ runs }) => runs.filter((run) => run.whole.witness !== "client"));
   const unavailable = partlySeen.flatMap(({ phases }) => phases.flatMap((each) => each.unavailable));
@@ -214,7 +205,7 @@ export function sideBySide(columns: readonly Column[], { headline, conditions, n
     headline: unseen === null ? headline : `${headline}. ${capitalised(unseen)}.`,
     conditions: conditions.join(" · "),
     columns: columns.map(({ title, about = [] }) => ({ title, about: about.join(" · ") })),
-    sections: [...(isPlain ? [] : sections), wholeSection(columns, whole)],
+    sections: [...(isPlain ? [] : sections), wholeSection(layout)],
     notes: [
       ...notes,
       ...(isLacking
@@ -227,8 +218,7 @@ export function sideBySide(columns: readonly Column[], { headline, conditions, n
       ...(whole.flat().some(({ failed }) => failed > 0)
         ? ["“Failed” includes requests whose outcome is unknown."]
         : []),
-      ...(whole.flat().some(hasRetries) ? [retriesNote] : []),
-      ...caveatsOf(columns),
+      ...caveatsByColumn(columns),
     ],
   };
 }

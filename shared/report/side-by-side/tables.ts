@@ -6,14 +6,8 @@ import { listed } from "../../text/listed.ts";
 import { counted } from "../../text/phrases.ts";
 import { clusterIn, isStore } from "../../trace/cluster.ts";
 import { type Both, sides } from "../../trace/compare/comparison.ts";
-import {
-  conditionsIn,
-  describeConditions,
-  slowMotionCaveat,
-  withoutHeadline,
-} from "../../trace/conditions.ts";
+import { conditionsIn, describeConditions, withoutHeadline } from "../../trace/conditions.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { ranInSlowMotion } from "../../trace/impact/phase-table.ts";
 import { runFigures } from "../../trace/outline/run-figures.ts";
 import { type Column, type SideBySide, sideBySide } from "./table.ts";
 
@@ -45,7 +39,11 @@ export function experimentColumns({
   const ofSettings = columns.flatMap(({ label, change, runs, real }, setting) => {
     const title = change === "" ? `${label} (yours)` : label;
     const simulated = { title, runs, setting, about: isMixed ? ["simulated"] : [] };
-    return real === undefined ? [simulated] : [simulated, { title, about: ["real processes"], runs: [real] }];
+    if (real === undefined) return [simulated];
+    return [
+      simulated,
+      { title, name: `${title} on real processes`, about: ["real processes"], runs: [real] },
+    ];
   });
   if (measured === undefined) return ofSettings;
   return [
@@ -108,9 +106,6 @@ export function twoRunsTable(runs: Both<FinishedRun>): SideBySide | null {
   return sideBySide(columns, {
     headline: `What the clients saw${requests === null ? "" : ` of ${requests}`} in each run`,
     conditions: common,
-    notes: [
-      ...(logs.some(isSimulated) ? [modelNote] : []),
-      ...(columns.some((column) => ranInSlowMotion(column.runs[0]!.phases)) ? [slowMotionCaveat] : []),
-    ],
+    notes: logs.some(isSimulated) ? [modelNote] : [],
   });
 }

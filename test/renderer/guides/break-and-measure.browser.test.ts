@@ -102,7 +102,9 @@ async function compareSettings(axe: Axe): Promise<void> {
   const cells = await cellsOf(table, "failed at nodes 4, 5");
   const [measured, yours, ofOneReplica] = cells.map((cell) => Number.parseFloat(cell));
   expect(ofOneReplica).toBeLessThan(Math.min(measured!, yours!));
-  const isNone = (await cellsOf(table, "stale reads")).map((cell) => cell === "0");
+  const isNone = (
+    await cellsOf(table.getByRole("rowgroup").filter({ hasText: "Whole run" }), "stale reads")
+  ).map((cell) => cell === "0");
   expect(isNone.slice(2)).toEqual([false, false, true]);
 
   const exported = await textSavedBy("Export as a page");

@@ -9,6 +9,7 @@ import { pairs } from "../../../shared/trace/compare/pairs.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import type { Fact } from "../../../shared/trace/impact/figures.ts";
 import { type PhaseFigures, phaseFiguresOf, tallyOf } from "../../../shared/trace/impact/phase-figures.ts";
+import { phaseTable } from "../../../shared/trace/impact/phase-table.ts";
 import type { RunFigures } from "../../../shared/trace/outline/run-figures.ts";
 import { played } from "../explain/causes/played.ts";
 
@@ -97,7 +98,7 @@ describe("the table of an experiment", () => {
     expect(table.headline).toBe("The same 200 requests and the same faults, under 2 settings");
     expect(textOf(table)).toContain(`W 1 (yours) | W 2
 Phase 1: B down (until the end)
-  failed in total | 5 to 20 % | 40 %
+  failed | 5 to 20 % | 40 %
   failed at B (down) | 9 to 40 % | 80 %
   failed at A | 0 % | 0 %
 Whole run
@@ -113,7 +114,7 @@ Whole run
     const [fault, whole] = tableOf(seeds(40, 20), seeds(80, 80)).sections;
     expect(fault!.rows).toMatchObject([
       {
-        label: "failed in total",
+        label: "failed",
         cells: [{ bar: { low: 0.1, high: 0.2 } }, { bar: { low: 0.4, high: 0.4 } }],
       },
       { tone: "failure", cells: [{ bar: { low: 0.2, high: 0.4 } }, { bar: { low: 0.8, high: 0.8 } }] },
@@ -179,10 +180,41 @@ Whole run
     );
   });
 
-  it("has the median during a fault that only slows requests", () => {
-    expect(textOf(tableOf([run(["slow", 0, 35])], [run(["slow", 0, 842])]))).toContain(
-      "failed in total | 0 % | 0 %\n  ok writes, median | 35 ms | 842 ms\nWhole run",
+  it("gives each phase the rows of the table of phases, in their order and with their figures", () => {
+    const slowed = run(["quick", 0, 35], ["slow", 0, 842]);
+    const { rows } = phaseTable(slowed.phases);
+    const { sections } = tableOf([slowed]);
+    expect(rows.map(({ label }) => label)).toEqual(expect.arrayContaining(["ok writes, p99", "stale reads"]));
+    for (const place of [0, 1])
+      expect(sections[place]!.rows.map(({ label, cells }) => [label, cells[0]!.text])).toEqual(
+        rows.map(({ label, cells }) => [label, label === "failed" ? "0 %" : cells[place]!.text]),
+      );
+  });
+
+  it("counts a lost write in its phase, also if that has no request", () => {
+    const { whole, phases } = run(["cut", 0], ["wipe", 0]);
+    const anomalies = { ...whole.anomalies, loss: 3 };
+    const idle = { ...figures(0), requests: 0, writes: null, longestStallMs: null, parts: [], anomalies };
+    const lossy = { whole: { ...whole, anomalies }, phases: [phases[0]!, { ...phases[1]!, figures: idle }] };
+    expect(textOf(tableOf([lossy]))).toMatch(
+      /Phase 2: wipe[^]*lost writes \| 3\nWhole run[^]*lost writes \| 3/,
     );
+  });
+
+  it("says in how many seeds the cluster has not recovered, and names a column that ran late", () => {
+    const after = (isRecovered: boolean, ms: number, late = {}): RunFigures => {
+      const { whole, phases } = run(["", 9]);
+      const recovery = { isRecovered, ms, isolated: 0 };
+      return {
+        whole,
+        phases: [{ ...phases[0]!, faults: [], recovery, figures: { ...figures(9), ...late } }],
+      };
+    };
+    const text = textOf(
+      tableOf([after(true, 200), after(true, 400)], [after(false, 900), after(true, 0, { lateMs: 700 })]),
+    );
+    expect(text).toContain("late | – | for 700 ms\n  recovery | 200 to 400 ms | not recovered in 1 of 2");
+    expect(text).toContain("W 2: While the lab ran late");
   });
 
   it("lists the worst of very many phases, and says so", () => {

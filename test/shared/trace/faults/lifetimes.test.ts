@@ -138,7 +138,9 @@ it("counts no idle time as a time without success", () => {
   served(1, "A");
   for (const second of [20, 20.5, 21.5, 40]) refused(second, "B");
   served(60, "A");
-  expect(compared().sections[0]!.rows.at(-1)).toMatchObject({ cells: [{ text: "1.5 s" }] });
+  expect(compared().sections[0]!.rows.find(({ label }) => label.startsWith("longest gap"))).toMatchObject({
+    cells: [{ text: "1.5 s" }],
+  });
   expect(runFigures(trace.events).whole.longestGapMs).toBeCloseTo(59_000, -1);
 });
 
@@ -149,10 +151,9 @@ it("never lists a dead node among the running ones, also if the load avoids it",
   served(2, "B");
   at(3).lab("kill", { node: "B" });
   served(4, "C", false);
-  expect(compared().sections[2]!.rows.map(({ label }) => label)).toEqual([
-    "failed in total, of 1 request",
-    "failed at C, of 1 request",
-  ]);
+  expect(
+    compared().sections[2]!.rows.flatMap(({ label }) => (label.startsWith("failed") ? label : [])),
+  ).toEqual(["failed, of 1 request", "failed at C, of 1 request"]);
 });
 
 it("shows a kill beyond a start that fails", () => {
@@ -214,13 +215,15 @@ it("never counts a second dead node among the others", () => {
       .sections.slice(0, 2)
       .flatMap(({ title, rows }) => [
         title,
-        ...rows.map(({ label, cells }) => `${label}: ${cells[0]!.text}`),
+        ...rows
+          .filter(({ label }) => label.startsWith("failed"))
+          .map(({ label, cells }) => `${label}: ${cells[0]!.text}`),
       ]),
   ).toEqual([
     "Phase 1: A down (for 2 s)",
-    "failed in total, of 1 request: 0 %",
+    "failed, of 1 request: 0 %",
     "Phase 2: A, B down (until the end)",
-    "failed in total, of 3 requests: 67 %",
+    "failed, of 3 requests: 67 %",
     "failed at A, B (down), of 2 requests: 100 %",
     "failed at C, of 1 request: 0 %",
   ]);

@@ -77,8 +77,8 @@ steps:
     sentence: expect.stringContaining(words),
   });
   expect(run.reported()).toContain(words);
-  expect(run.compared()).toContain(
-    "recovery | not recovered when the limit was removed\nPhase 4: no capacity limit",
+  expect(run.compared()).toMatch(
+    /recovery \| not recovered when the limit was removed\n( {2}.*\n)*Phase 4: no capacity limit/,
   );
 }
 
@@ -98,7 +98,7 @@ steps:
     figure: expect.stringMatching(/^[45]\d % failed$/),
     isBad: true,
   });
-  expect(run.compared()).toContain("Phase 2: eu-c down (for 6 s)\n  failed in total | 0 %");
+  expect(run.compared()).toContain("Phase 2: eu-c down (for 6 s)\n  failed | 0 %");
 }
 
 function collapsedBefore(): void {
@@ -116,7 +116,7 @@ steps:
   });
   expect(run.reported()).toContain("already failing before the fault");
   expect(run.compared()).toMatch(
-    /already failing\nPhase 3: normal .*\n {2}failed in total \| (> )?(9\d|100) %/,
+    /already failing\n( {2}.*\n)*Phase 3: normal .*\n {2}failed \| (> )?(9\d|100) %/,
   );
 }
 
@@ -131,7 +131,7 @@ steps:
   expect(Number(late)).toBeGreaterThan(4);
   expect(run.cells("failed")[0]).toEqual({ text: expect.stringMatching(`^${late} of `), isBad: false });
   expect(run.texts("recovery")).toEqual(["", "", "not recovered"]);
-  expect(run.compared()).toMatch(/failed in total \| 100 %[^]*recovery \| not recovered\nWhole run/);
+  expect(run.compared()).toMatch(/failed \| 100 %[^]*recovery \| not recovered\n( {2}.*\n)*Whole run/);
 }
 
 function laterCapacity(): void {
