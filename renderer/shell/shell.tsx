@@ -6,6 +6,7 @@ import { labStore, useLab } from "../base/store.ts";
 import { Question } from "../base/ui/question.tsx";
 import { Toaster } from "../base/ui/toaster.tsx";
 import { TooltipProvider } from "../base/ui/tooltip.tsx";
+import { StallSign } from "../base/ui/stall-sign.tsx";
 import { WorkSign } from "../base/ui/work-sign.tsx";
 import { scenarioCommands } from "../scenarios/commands.ts";
 import { watchRuns } from "../scenarios/studio.ts";
@@ -165,6 +166,7 @@ export function Shell() {
       <Question />
       <Toaster />
       <WorkSign />
+      <StallSign />
     </TooltipProvider>
   );
 }
