@@ -1,12 +1,12 @@
 /**
  * Whether and when the clients' requests stopped failing. It is measured within one phase, from its beginning.
  *
- * A failure is isolated if the 20 requests before it succeeded. Such a failure does not prolong a recovery, or one slow
- * flush would. A cluster has not recovered if a quarter of the last 20 requests to end have failed. They are taken by
+ * A failure is isolated if the 20 requests before it succeeded. Two such failures do not prolong a recovery, or one slow
+ * flush would. A third shows that the failures have not ended. A cluster has not recovered if a quarter of the last 20 requests to end have failed. They are taken by
  * their ends, because failures take longer, so that the newest ones of a live session are missing yet.
  *
  * An overload that fails a fifth of the requests may end with some successes by chance. So after several failures, the
- * successes must be too many for that. If they are not, it has not recovered if at least one request in 20 failed,
+ * successes must be too many for that. If they are not, it has not recovered if at least one request in 100 failed,
  * up to the last tenth of the phase. Otherwise nothing is said.
  */
 import type { TimeMs } from "../../ids.ts";
@@ -32,7 +32,9 @@ interface Figures {
 }
 
 const streak = 20;
+const isolatedMax = 2;
 const persistingMin = 5;
+const steadyShareMin = 0.01;
 /** So many requests must have followed before a recovery is claimed. */
 const successesMin = 10;
 /** At the earlier share of failures, the successes after them must be less likely than this. */
@@ -69,7 +71,7 @@ export function failureCourseOf(outcomes: readonly Outcome[], to: TimeMs): Failu
   let [successes, requests, failed] = [0, 0, 0];
   for (const { at, endedAt, isOk } of outcomes) {
     if (endedAt >= to) continue;
-    if (isOk || successes >= streak) {
+    if (isOk || (successes >= streak && failed < isolatedMax)) {
       requests += 1;
       failed += Number(!isOk);
     } else [until, requests, failed] = [at, 0, 0];
@@ -131,8 +133,12 @@ export function recoveryAfter(
   const ms = until === null ? 0 : until - endedAt;
   const failedBefore = failed - failedLater - later.failed;
   const successShare = 1 - failedBefore / (requests - failedLater - later.requests);
-  const mayBeChance = failedBefore >= persistingMin && successShare ** later.requests > chanceMax;
-  const isSteady = mayBeChance && successShare <= 1 - 1 / streak && later.requests < requests / 10;
+  const mayBeChance = failedBefore > isolatedMax && successShare ** later.requests > chanceMax;
+  const isSteady =
+    mayBeChance &&
+    failedBefore >= persistingMin &&
+    successShare <= 1 - steadyShareMin &&
+    later.requests < requests / 10;
   if (!persists && !isSteady)
     return later.requests < successesMin || mayBeChance
       ? null

@@ -41,6 +41,7 @@ it.each([
   ["x..".repeat(40), "the cluster had not recovered 12 s after the fault ended"],
   ["x....".repeat(40) + ok(12), "the cluster had not recovered 20 s after the fault ended"],
   ["x....".repeat(40) + ok(30), "recovery took 20 s"],
+  [`x${ok(24)}`.repeat(40), "the cluster had not recovered 1 min 38 s after the fault ended"],
 ])("case %#: says how the failures ended", (after, words) => {
   expect(wordsOf(figures(after))).toBe(words);
 });
@@ -48,6 +49,7 @@ it.each([
 it.each([
   ["too few requests have followed", figures(bad(2) + ok(5))],
   ["the successes may be chance", figures(`x${ok(15)}`.repeat(6) + ok(20))],
+  ["every 25th of a few requests fails", figures(`x${ok(24)}`.repeat(5))],
   ["a few failures lie far apart", figures(`${bad(5)}${ok(3_000)}x.x${ok(300)}`)],
   ["requests may be missing", { ...figures(ok(50)), witness: "node" }],
 ])("says nothing when %s", (_, after) => {
