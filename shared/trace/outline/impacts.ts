@@ -1,4 +1,5 @@
 /** Adds to the row of each fault what it cost the clients. A change of a setting that cost requests gets that too. */
+import type { TimeMs } from "../../ids.ts";
 import { lowerBound } from "../event-log.ts";
 import type { Change, JudgedPhase } from "../impact/phases.ts";
 import { impactsOfFaults, type PlacedFault, type RowImpact, settingImpact } from "../impact/row-impact.ts";
@@ -7,11 +8,23 @@ import type { FaultPeriods } from "./fault-periods.ts";
 import { rowOrder } from "./rows.ts";
 import type { OutlineRow } from "./types.ts";
 
-/** The load and its client have no row for a change, unless it has cost requests. */
-function rowOfChange({ row, event, title }: Required<Change>, impact: RowImpact): OutlineRow {
-  const at = impact.span.from;
+/** A change of the running load, or of its client, has no act of its own. */
+function rowOfChange(
+  { row, event, title }: Required<Change>,
+  at: TimeMs,
+  impact: RowImpact | null,
+): OutlineRow {
   const subject = { ...noSubject, span: { from: at, to: at } };
-  return { id: row, kind: "note", at, title, subject, events: [event], chosenAt: null, impact };
+  return {
+    id: row,
+    kind: "note",
+    at,
+    title,
+    subject,
+    events: [event],
+    chosenAt: null,
+    ...(impact && { impact }),
+  };
 }
 
 const isRowless = (change: Change): change is Required<Change> =>
@@ -29,9 +42,14 @@ export function withImpacts(
     for (const { row } of start.changes) if (!places.has(row)) places.set(row, place);
     const change = start.changes.findLast(({ kind, row }) => row !== undefined && kind !== "fault");
     const impact = change === undefined ? null : settingImpact(phases, place);
-    if (impact === null) continue;
-    if (isRowless(change!)) added.push(rowOfChange(change, impact));
-    else ofSettings.set(change!.row, impact);
+    // One command may change both the rate and the client.
+    for (const [, same] of Map.groupBy(start.changes.filter(isRowless), ({ row }) => row)) {
+      const title = same.map((each) => each.title).join(". ");
+      added.push(
+        rowOfChange({ ...same[0]!, title }, start.from, same[0]!.row === change?.row ? impact : null),
+      );
+    }
+    if (impact !== null && !isRowless(change!)) ofSettings.set(change!.row, impact);
   }
   const periodOf = ({ id, kind }: OutlineRow) => (kind === "fault" ? periods.of(id) : undefined);
   const placed = rows.flatMap((row): PlacedFault | [] => {

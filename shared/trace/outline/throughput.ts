@@ -15,6 +15,13 @@ import type { Cell, Journal, Table } from "./journal.ts";
 
 type Column = Pick<ThroughputColumn, "retries" | "queue" | "rejected">;
 
+/** Each node's capacity from then on. Null while there is no limit. */
+interface Limit {
+  readonly at: TimeMs;
+  readonly rate: number | null;
+  readonly queue: number | null;
+}
+
 const columnsMax = 1_024;
 /** A node reports the length of its queue at the end of a second. */
 const secondMs = 1_000;
@@ -32,8 +39,7 @@ export class Throughput {
   readonly #facts: Facts;
   readonly #width: Cell<number>;
   readonly #columns: Table<number, Column>;
-  /** Each node's rate from then on. Null while there is no limit. */
-  readonly #rates: Cell<readonly { readonly at: TimeMs; readonly rate: number | null }[]>;
+  readonly #rates: Cell<readonly Limit[]>;
   readonly #addedAt: Table<string, TimeMs>;
   readonly #hasClient: Cell<boolean>;
 
@@ -43,7 +49,7 @@ export class Throughput {
     this.#stream = stream;
     this.#width = journal.cell(secondMs);
     this.#columns = journal.table();
-    this.#rates = journal.cell<readonly { at: TimeMs; rate: number | null }[]>([]);
+    this.#rates = journal.cell<readonly Limit[]>([]);
     this.#addedAt = journal.table();
     this.#hasClient = journal.cell(false);
   }
@@ -53,18 +59,16 @@ export class Throughput {
     if (isLab(event, "client-request")) {
       if (!this.#hasClient.value) this.#hasClient.value = true;
       for (const { from } of attemptsOf(event).slice(1)) this.#add(from, { ...empty, retries: 1 });
-    } else if (isLab(event, "capacity"))
-      this.#rates.value = [
-        ...this.#rates.value,
-        { at, rate: capacityIn(detailOf(event, "capacity"))?.rate ?? null },
-      ];
-    else if (isLab(event, "node-added")) this.#addedAt.set(fieldOf(event, "node") ?? "", at);
+    } else if (isLab(event, "capacity")) {
+      const { rate = null, queue = null } = capacityIn(detailOf(event, "capacity")) ?? {};
+      this.#rates.value = [...this.#rates.value, { at, rate, queue }];
+    } else if (isLab(event, "node-added")) this.#addedAt.set(fieldOf(event, "node") ?? "", at);
     else if (isLocal(event, "queue") && this.#rates.value.length > 0) {
       const { longest = 0, rejected = 0 } = detailOf(event, "queue");
       this.#add(at - secondMs / 2, { ...empty, queue: longest, rejected });
-      // A node also reports when the limit is removed, and that is about the time before.
-      const last = this.#rates.value.at(-1)!;
-      const until = last.rate === null ? justBefore(last.at) : at;
+      // A queue that does not fit the present limit is that of the time before.
+      const { at: since, queue } = this.#rates.value.at(-1)!;
+      const until = queue === null || longest > queue ? justBefore(since) : at;
       this.#facts.put(`queue-${event.id}`, { kind: "queue", at: until, length: longest });
     }
   }
