@@ -42,7 +42,7 @@ export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
   const labels = {
     all: "All",
     failed: `${groupedCount(counts.failed)} failed`,
-    losses: `${groupedCount(counts.losses)} lost`,
+    losses: `${counts.limited?.includes("loss") ? "at least " : ""}${groupedCount(counts.losses)} lost`,
     faults: "Faults",
   };
   const offered = (["failed", "losses", "faults"] as const).filter(

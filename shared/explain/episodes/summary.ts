@@ -55,17 +55,19 @@ function describeConflictKeys({ rows, leftOut }: Outline): string {
 
 /** All that went wrong, the worst first. The outline of an import has only the requests that failed. */
 export function describeCounts(eventLog: EventLog, outline: Outline): string {
-  const { requests, failed, losses } = outline.counts;
+  const { requests, failed, losses, limited = [] } = outline.counts;
+  const least = (kind: RowKind, isCut = false): string =>
+    isCut || limited.some((each) => each === kind) ? "at least " : "";
   if (firstOfLab(eventLog) === undefined) return `The recording reports ${counted(failed, "failure")}.`;
   const countOf = (kind: RowKind): string[] => {
     const count = outline.rows
       .filter((row) => row.kind === kind)
       .reduce((sum, { rows, leftOut = 0 }) => sum + (rows?.length ?? 1) + leftOut, 0);
-    return count === 0 ? [] : [`${outline.leftOut ? "at least " : ""}${counted(count, kind)}`];
+    return count === 0 ? [] : [least(kind, Boolean(outline.leftOut)) + counted(count, kind)];
   };
   const found = [
     ...countOf("violation"),
-    ...(losses === 0 ? [] : [counted(losses, "lost write")]),
+    ...(losses === 0 ? [] : [least("loss") + counted(losses, "lost write")]),
     ...countOf("stale read"),
     ...countOf("conflict").map((count) => count + describeConflictKeys(outline)),
   ];

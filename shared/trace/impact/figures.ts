@@ -55,7 +55,16 @@ interface LateFact {
   readonly to: TimeMs;
 }
 
-export type Fact = ClientOutcome | AnomalyFact | ClusterFact | LateFact;
+export type LimitedKind = "stale read" | "loss";
+
+/** Not all anomalies of this kind could be found at this time. */
+interface LimitFact {
+  readonly kind: "limited";
+  readonly of: LimitedKind;
+  readonly at: TimeMs;
+}
+
+export type Fact = ClientOutcome | AnomalyFact | ClusterFact | LateFact | LimitFact;
 
 export const isOutcome = (fact: Fact): fact is ClientOutcome => fact.kind === "read" || fact.kind === "write";
 
@@ -91,6 +100,8 @@ export interface Figures extends RequestCount {
   /** When the last failed request began. Null if it outlasted the span, because the next fault may have met it. */
   readonly lastFailedAt: TimeMs | null;
   readonly anomalies: Readonly<Record<AnomalyFact["kind"], number>>;
+  /** Of these anomalies, there may be more. */
+  readonly limited?: readonly LimitedKind[];
   /** The weakest among its requests. */
   readonly witness: Witness;
 }
@@ -213,6 +224,7 @@ export function figuresOf(facts: readonly Fact[], { from, to }: TimeSpan): Figur
   const others = within.filter((fact) => !isOutcome(fact));
   const count = (wanted: AnomalyFact["kind"]) => others.filter(({ kind }) => kind === wanted).length;
   const failures = failureCourseOf(ordered, to);
+  const limited = [...new Set(others.flatMap((fact) => (fact.kind === "limited" ? fact.of : [])))].sort();
   return {
     ...countOf(outcomes),
     ...(outcomes.some(({ attempts }) => attempts !== undefined) && {
@@ -225,6 +237,7 @@ export function figuresOf(facts: readonly Fact[], { from, to }: TimeSpan): Figur
     ...waitsOf(ordered, to),
     lastFailedAt: lastFailed !== undefined && lastFailed.endedAt < to ? lastFailed.at : null,
     anomalies: { "stale read": count("stale read"), conflict: count("conflict"), loss: count("loss") },
+    ...(limited.length > 0 && { limited }),
     witness: weakestWitness(outcomes),
   };
 }

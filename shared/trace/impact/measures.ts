@@ -44,6 +44,8 @@ export const missing: Reading = words(noFigure);
 
 const count = (value: number, isBad = false): Reading => ({ text: withCommas(value), isBad, value });
 
+const atLeast = (reading: Reading): Reading => ({ ...reading, text: `at least ${reading.text}` });
+
 const time = (ms: number | null | undefined): Reading =>
   ms == null ? missing : { text: describeMs(ms), isBad: false, value: ms };
 
@@ -88,6 +90,17 @@ function readRecovery({ recovery, isAlreadyFailing, faults, endedBy }: Phase): R
   if (isRecovered) return { ...words(ms === 0 ? "at once" : describeRecoveryMs(ms)), value: ms };
   if (faults.length > 0) return words("still failing", true);
   return words(`not recovered${endedBy === null ? "" : ` ${describeEnd(endedBy)}`}`, true);
+}
+
+function readMargin({ margin }: Phase): Reading {
+  if (margin === undefined) return missing;
+  if (margin.is !== "spare") return margin.is === "lost" ? words("no quorum", true) : words("unknown");
+  return margin.isLowerBound ? atLeast(count(margin.nodes)) : count(margin.nodes);
+}
+
+function readAnomalies({ anomalies, limited = [] }: Figures, kind: keyof Figures["anomalies"]): Reading {
+  const found = count(anomalies[kind], anomalies[kind] > 0);
+  return limited.some((each) => each === kind) ? atLeast(found) : found;
 }
 
 export const ranLate = ({ lateMs }: PhaseFigures): boolean => lateMs !== undefined;
@@ -184,12 +197,18 @@ export const measures: readonly Measure[] = [
       ({ elections }) => count(elections),
     ),
   },
+  {
+    label: "nodes that may still fail",
+    tone: "plain",
+    isShown: ({ margin }) => margin !== undefined,
+    read: readMargin,
+  },
   ...anomalyLabels.map(([kind, label]): Measure => ({
     label,
     tone: "anomaly",
     ...ofAnySpan(
       ({ anomalies, findsStaleReads }) => anomalies[kind] > 0 || (kind === "stale read" && findsStaleReads),
-      ({ anomalies }) => count(anomalies[kind], anomalies[kind] > 0),
+      (figures) => readAnomalies(figures, kind),
     ),
   })),
 ];

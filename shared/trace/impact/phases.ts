@@ -1,6 +1,6 @@
 /**
  * The phases of a session. A phase is a time in which nothing was changed: no fault began or ended, and nobody changed
- * the load, client, capacity, speed, zone latency, membership or leader. The outline finds their beginnings
+ * the load, client, capacity, speed, zone latency, membership or leader, or ordered work such as a repair. The outline finds their beginnings
  * (../outline/changes.ts), ./phase-figures.ts measures them, and ./phase-table.ts words them.
  *
  * A request belongs to the phase in which it was sent. Nothing in a phase depends on what comes after the change that
@@ -20,7 +20,7 @@ export type SettingKind = (typeof settingKinds)[number];
 /** What somebody can change apart from faults, each in a few words: "load 30/s", "no capacity limit". */
 type Settings = { readonly [Kind in SettingKind]?: string };
 
-export type ChangeKind = "fault" | "fault-end" | "load-stop" | "capacity-off" | SettingKind;
+export type ChangeKind = "fault" | "fault-end" | "load-stop" | "capacity-off" | "operation" | SettingKind;
 
 const ends: Readonly<Record<ChangeKind, string>> = {
   fault: "the next fault began",
@@ -30,6 +30,7 @@ const ends: Readonly<Record<ChangeKind, string>> = {
   client: "the client was changed",
   capacity: "the capacity was changed",
   "capacity-off": "the limit was removed",
+  operation: "the next operation began",
   speed: "the speed was changed",
   "zone-latency": "the zone latency was changed",
   membership: "the membership was changed",
@@ -38,6 +39,11 @@ const ends: Readonly<Record<ChangeKind, string>> = {
 
 /** "when the limit was removed". */
 export const describeEnd = (change: ChangeKind): string => `when ${ends[change]}`;
+
+/** How many more nodes may fail before some key loses its quorum. "lost": one has none already. */
+export type PhaseMargin =
+  | { readonly is: "spare"; readonly nodes: number; readonly isLowerBound: boolean }
+  | { readonly is: "lost" | "unknown" };
 
 /** It is plain JSON. */
 export interface Phase {
@@ -62,6 +68,8 @@ export interface Phase {
   readonly isAlreadyFailing?: true;
   /** Only after a fault has ended, or after a failing phase. Absent where the requests do not tell. */
   readonly recovery?: Recovery;
+  /** For most of its time. Absent for a kind of node without a model of availability, and in a brief phase. */
+  readonly margin?: PhaseMargin;
   /** It ran in slow motion. */
   readonly isSlow?: true;
   /** The recording of a joined cluster lacks events of this time. */
@@ -139,7 +147,7 @@ function describeChanged(changed: Settings, usual: Settings): string[] {
   return Object.values({ ...changed, ...(own.length > 0 && { client: own.join(", ") }) });
 }
 
-/** A fault that is over within half a second, or that does not last, is not in force. It is named all the same. */
+/** An operation, and a fault that is over within half a second or does not last, are not in force. They are named too. */
 function nameOf(start: PhaseStart, settings: readonly string[], addsFault: boolean): string {
   const { labels } = start.broken;
   const faults =
@@ -148,7 +156,9 @@ function nameOf(start: PhaseStart, settings: readonly string[], addsFault: boole
       : labels;
   const mode = start.isByHand ? [byHandWords] : [];
   const name = [...new Set([...faults, ...settings, ...mode])].join("; ") || "normal";
-  const brief = addsFault ? undefined : start.changes.find(({ kind }) => kind === "fault")?.title;
+  const brief = start.changes.find(
+    ({ kind }) => kind === "operation" || (kind === "fault" && !addsFault),
+  )?.title;
   return brief === undefined ? name : `${name} (after: ${brief})`;
 }
 
@@ -186,7 +196,9 @@ export function judgePhases(
       (tally.isFailing || (wasFailing && tally.failed > 0 && tally.requests - tally.failed < successesMin));
     const isAftermath =
       !addsFault &&
-      (begunBy.includes("fault-end") || (keys.length === 0 && (wasFailing || begunBy.includes("fault"))));
+      (begunBy.includes("fault-end") ||
+        (wasFailing && begunBy.includes("operation")) ||
+        (keys.length === 0 && (wasFailing || begunBy.includes("fault"))));
     const recovery =
       isAftermath && tally !== null && !hasGap ? recoveryAfter(tally, span.from, capacityOnceBegun) : null;
     const changed = differences(start.settings, usual.settings);

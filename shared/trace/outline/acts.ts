@@ -27,6 +27,8 @@ export interface Act {
   readonly isUntimed?: boolean;
   /** Whether it is a step of a demonstration, where its kind does not tell. */
   readonly isChosen?: boolean;
+  /** An operator's act that is no fault, and changes no setting in force. It begins a phase. */
+  readonly isOperation?: true;
 }
 
 const fault = (title: string, more: Pick<Act, "begins" | "ends" | "starts"> = {}): Act => ({
@@ -181,7 +183,7 @@ function otherAct(event: RecordedEvent, node: string): Act | null {
     case "capacity":
       return { kind: "note", title: capitalised(describeCapacity(capacityIn(detail))) };
     case "compare":
-      return { kind: "note", title: comparisonTitle(node, detail.with), isChosen: true };
+      return { kind: "note", title: comparisonTitle(node, detail.with), isChosen: true, isOperation: true };
     case "disconnected":
       if (detail.ended === true) return downAct(node, "stopped");
       return { kind: "note", title: `The lab lost its connection to ${node}` };
@@ -191,8 +193,9 @@ function otherAct(event: RecordedEvent, node: string): Act | null {
       return detail.diskFree === undefined ? null : noteAct(event);
     case "end-faults":
       return fault("All faults ended", { ends: [] });
-    case "gap":
     case "settings":
+      return { ...noteAct(event), isOperation: true };
+    case "gap":
     case "lease-ended":
     case "stood-still":
       return noteAct(event);

@@ -93,6 +93,11 @@ export class Changes {
     return Array.from({ length: this.#starts.all.size }, (_, place) => this.#starts.get(place)!);
   }
 
+  /** The place of the present phase among `starts`. */
+  get place(): number {
+    return this.#starts.all.size - 1;
+  }
+
   /** By node, including those that were removed. */
   get zones(): ReadonlyMap<string, string> {
     return this.#zones.all;
@@ -122,6 +127,7 @@ export class Changes {
   takeAct(event: RecordedEvent, act: Act, row: string, title: string): void {
     const change = { event: event.id, row, title };
     if (isLab(event, "node-added", "node-removed")) return this.#takeMember(event, change);
+    if (act.isOperation) return this.#note(event.at, { ...change, kind: "operation" });
     if (act.kind !== "fault") return;
     if (isLab(event, "link") && act.isChosen === false) {
       this.#network.value = [...this.#network.value, detailOf(event, "link").settings ?? {}];
@@ -143,6 +149,11 @@ export class Changes {
     const isNew = this.#hasNewFault(event);
     if (isNew || before.some((key) => !keys.includes(key)))
       this.#note(event.at, { kind: isNew ? "fault" : "fault-end", event: event.id }, event);
+  }
+
+  /** An operator has ordered work of which only a node's event tells. */
+  operate(event: RecordedEvent, title: string): void {
+    this.#note(event.at, { kind: "operation", event: event.id, title });
   }
 
   /** Somebody has moved a leader, by an election that began at `at`. */

@@ -10,9 +10,10 @@ import { none } from "../../lists.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { endsProcess, harmsDisk, holderOf, type Listing, listingOf } from "../keys/holdings.ts";
 import { timeOrder } from "../event-log.ts";
-import { fieldOf } from "../../events/typed.ts";
+import { fieldOf, isLab } from "../../events/typed.ts";
+import { keyAsked } from "../keys/requests.ts";
 import { Flights } from "./flights.ts";
-import type { Table } from "./journal.ts";
+import type { Cell, Table } from "./journal.ts";
 import type { Parts, Watcher } from "./kind.ts";
 import { Sight } from "./sight.ts";
 
@@ -103,6 +104,8 @@ function afterListing(before: KeyState, listing: Listing, named: Listing["copies
 const later = (event: RecordedEvent, other = event): RecordedEvent =>
   timeOrder(other, event) > 0 ? other : event;
 
+type OnChange = (key: string, before: KeyState, after: KeyState, cause: RecordedEvent) => void;
+
 export class Copies implements Watcher {
   readonly #parts: Parts;
   readonly #sight: Sight;
@@ -114,9 +117,13 @@ export class Copies implements Watcher {
   readonly #doubted: Table<string, RecordedEvent>;
   /** For each node, the fault that is to blame if it starts with less than it had. */
   readonly #harms: Table<string, RecordedEvent>;
+  /** Some keys are not followed. */
+  readonly #isFull: Cell<boolean>;
+  readonly #onChange: OnChange | undefined;
 
   /** `isCarrier` takes an end of a message, and tells whether it may carry versions. */
-  constructor(parts: Parts, isCarrier: (end: RecordedEvent) => boolean) {
+  constructor(parts: Parts, isCarrier: (end: RecordedEvent) => boolean, onChange?: OnChange) {
+    this.#onChange = onChange;
     const { journal } = (this.#parts = parts);
     this.#sight = new Sight(journal);
     this.#flights = new Flights(parts, isCarrier);
@@ -124,6 +131,7 @@ export class Copies implements Watcher {
     this.#doubted = journal.table();
     this.#births = journal.table();
     this.#harms = journal.table();
+    this.#isFull = journal.cell(false);
   }
 
   get all(): ReadonlyMap<string, KeyState> {
@@ -142,6 +150,7 @@ export class Copies implements Watcher {
     if (this.#flights.take(event)) this.#judgeDoubted();
     if (event.name === "reply") return this.#answered(event);
     if (event.type !== "local" || event.key !== undefined) return;
+    if (isLab(event, "request-failed")) return this.#abandoned(keyAsked(event) ?? "", event);
     if (this.#sight.take(event)) this.#forgetWrites(event);
     if (harmsDisk(event) || endsProcess(event)) this.#harms.set(holderOf(event), event);
     const listing = listingOf(event);
@@ -164,7 +173,8 @@ export class Copies implements Watcher {
     );
     if (births.length > 0 || this.all.size < keysMax)
       this.#births.set(stored.key!, [...births, [version, asked.at]]);
-    if (status === "failed" || !this.#sight.isWhole) return { ...state, load };
+    const mayBeRepeated = fieldOf(asked, "token") !== undefined;
+    if ((status === "failed" && !mayBeRepeated) || !this.#sight.isWhole) return { ...state, load };
     // The network may deliver a forwarded request twice.
     const isSame = (write: Write) => write.asked === asked;
     if (state.writes.some(isSame)) return replacing(state, [version], isSame);
@@ -189,9 +199,11 @@ export class Copies implements Watcher {
 
   /** `cause` is to blame for the copies that the new state lacks. */
   set(key: string, state: KeyState, cause: RecordedEvent): void {
-    if (this.#keys.all.size >= keysMax && !this.#keys.all.has(key)) return;
+    if (this.#keys.all.size >= keysMax && !this.#keys.all.has(key)) return void (this.#isFull.value ||= true);
     const writes = state.writes.map((write) => this.#judged(key, state, write, cause));
-    this.#keys.set(key, { copies: state.copies, writes, load: state.load });
+    const [before, after] = [this.of(key), { copies: state.copies, writes, load: state.load }];
+    this.#keys.set(key, after);
+    if (this.#sight.isWhole) this.#onChange?.(key, before, after, cause);
   }
 
   #judged(key: string, { copies }: KeyState, write: Write, cause: RecordedEvent): Write {
@@ -226,9 +238,20 @@ export class Copies implements Watcher {
     this.set(key, { ...state, writes }, reply);
   }
 
+  /** A response may wait for a slow disk until its client has given up. */
+  #abandoned(key: string, note: RecordedEvent): void {
+    const [state, { requests }] = [this.of(key), this.#parts];
+    const own = state.writes.find(({ asked, acknowledged }) => acknowledged && requests.hasFailed(asked));
+    if (own === undefined) return;
+    if (own.isListed) this.#parts.findings.withdrawLoss(own.asked);
+    const write = { ...own, acknowledged: undefined, isListed: false };
+    this.set(key, { ...state, writes: state.writes.with(state.writes.indexOf(own), write) }, note);
+  }
+
   #listed(event: RecordedEvent, listing: Listing): void {
     const isOfStart = event.node !== labLane && listing.quarantine === undefined;
     const cause = (isOfStart ? this.#harms.get(listing.node) : undefined) ?? event;
+    if (this.#isFull.value) this.#parts.findings.limit("loss", cause.at);
     const named = Map.groupBy(listing.copies, ({ key }): string => key);
     for (const key of new Set([...this.all.keys(), ...named.keys()])) {
       const before = this.of(key);
@@ -245,6 +268,7 @@ export class Copies implements Watcher {
   /** A gap is recorded when it ends, so a loss may have been listed during it. */
   #forgetWrites(event: RecordedEvent): void {
     const from = fieldOf(event, "from");
+    if (this.all.size > 0) this.#parts.findings.limit("loss", event.at);
     for (const [key, state] of this.all) {
       for (const { asked, isListed, gone } of state.writes)
         if (isListed && typeof from === "number" && gone!.at >= from)

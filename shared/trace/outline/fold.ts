@@ -25,6 +25,7 @@ import { Findings } from "./findings.ts";
 import { Journal } from "./journal.ts";
 import type { Parts, Watcher } from "./kind.ts";
 import { Loads } from "./loads.ts";
+import { Margins } from "./margins.ts";
 import { Requests } from "./requests.ts";
 import { RetriedRequests } from "./retried-requests.ts";
 import { Throughput } from "./throughput.ts";
@@ -107,7 +108,12 @@ export class OutlineFold {
     const requests = new Requests(journal, rows, loads, kind, hand, this.facts, stream);
     const throughput = (this.#throughput = new Throughput(journal, stream, this.facts, first.at));
     const changes = new Changes(journal, stream, first);
-    this.#phases = new Phases(journal, changes, this.facts, throughput, kind.findsStaleReads === true);
+    const margins = new Margins(journal, changes);
+    this.#phases = new Phases(
+      { journal, changes, margins, facts: this.facts },
+      throughput,
+      kind.findsStaleReads === true,
+    );
     this.#periods = new FaultPeriods(journal, rows);
     const faults = new Faults(journal, rows, loads, this.#periods, changes, stream, first);
     this.#parts = {
@@ -119,6 +125,7 @@ export class OutlineFold {
       requests,
       faults,
       changes,
+      margins,
       facts: this.facts,
       findings: new Findings(journal, rows, this.facts),
     };
@@ -170,6 +177,7 @@ export class OutlineFold {
       failed: total("failed"),
       losses: findings.losses,
       faults: faults.count,
+      ...(findings.limited.length > 0 && { limited: findings.limited }),
     };
     const listed = rows.read();
     this.#revisions.take({

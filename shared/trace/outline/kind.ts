@@ -6,6 +6,7 @@ import type { Facts } from "./facts.ts";
 import type { Faults } from "./faults.ts";
 import type { Findings } from "./findings.ts";
 import type { Journal } from "./journal.ts";
+import type { Margins } from "./margins.ts";
 import type { Requests } from "./requests.ts";
 import type { Rows } from "./rows.ts";
 import type { RequestReader } from "./types.ts";
@@ -23,6 +24,7 @@ export interface Parts {
   readonly stream: FaultStream;
   readonly findings: Findings;
   readonly changes: Changes;
+  readonly margins: Margins;
   readonly facts: Facts;
 }
 

@@ -9,7 +9,9 @@ import type { TimeSpan } from "../search/subject.ts";
 import { lateSpansOf } from "../standstills.ts";
 import type { Changes } from "./changes.ts";
 import type { Facts } from "./facts.ts";
-import type { Journal, Table } from "./journal.ts";
+import type { Table } from "./journal.ts";
+import type { Parts } from "./kind.ts";
+import type { Margins } from "./margins.ts";
 import type { Throughput } from "./throughput.ts";
 
 interface Measured {
@@ -19,6 +21,7 @@ interface Measured {
 
 export class Phases {
   readonly #changes: Changes;
+  readonly #margins: Margins;
   readonly #facts: Facts;
   readonly #throughput: Throughput;
   readonly #findsStaleReads: boolean;
@@ -31,13 +34,12 @@ export class Phases {
   readonly #measured = new WeakMap<readonly Fact[], Measured>();
 
   constructor(
-    journal: Journal,
-    changes: Changes,
-    facts: Facts,
+    { journal, changes, margins, facts }: Pick<Parts, "journal" | "changes" | "margins" | "facts">,
     throughput: Throughput,
     findsStaleReads: boolean,
   ) {
     [this.#changes, this.#facts, this.#throughput] = [changes, facts, throughput];
+    this.#margins = margins;
     this.#findsStaleReads = findsStaleReads;
     this.#unheardSince = journal.table();
     this.#gaps = journal.table();
@@ -74,10 +76,10 @@ export class Phases {
   }
 
   get all(): Phase[] {
-    return this.judged.map(({ phase, start, span }) => ({
-      ...phase,
-      figures: this.#measure(start, span)?.figures() ?? null,
-    }));
+    return this.judged.map(({ phase, start, span }, index, all) => {
+      const margin = this.#margins.of(this.#changes.place - (all.length - 1 - index));
+      return { ...phase, ...(margin && { margin }), figures: this.#measure(start, span)?.figures() ?? null };
+    });
   }
 
   /** A span stays the same object while its times do. */

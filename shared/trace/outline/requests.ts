@@ -210,6 +210,11 @@ export class Requests {
     return this.#recorded.get(request);
   }
 
+  /** Whether this recent request has failed for its client, whatever its node has replied. */
+  hasFailed(asked: RecordedEvent | undefined): boolean {
+    return asked !== undefined && this.of(asked)?.status === "failed";
+  }
+
   setSequel(request: string, sequel: string | undefined): void {
     const known = this.withId(request);
     if (known !== undefined && known.sequel !== sequel) this.#put({ ...known, sequel }, known);

@@ -47,7 +47,7 @@ export class RetriedRequests implements Watcher {
 
   /** True if the event is the success of an attempt, which `release` returns if its client gets it. */
   holdsBack(event: RecordedEvent): boolean {
-    if (this.#served.all.size === 0 || !isReply(event) || fieldOf(event, "ok") !== true) return false;
+    if (!isReply(event) || fieldOf(event, "ok") !== true) return false;
     const { attempt, asked } = this.#parts.requests.of(event) ?? {};
     if (attempt === undefined || asked === undefined) return false;
     this.#served.set(attempt, { asked, reply: event });

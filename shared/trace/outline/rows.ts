@@ -117,10 +117,10 @@ export class Rows {
     if (draft !== undefined) this.#drafts.set(id, draftOf(changed(draft.word(0)), draft.parent));
   }
 
-  /** For a row that is not folded. */
-  remove(id: string): void {
+  /** Returns how many rows its parent has left. */
+  remove(id: string, parent = top): number {
     this.#drafts.delete(id);
-    count(this.#sizes, top, -1);
+    return count(this.#sizes, parent, -1) - 1;
   }
 
   #makeRoom(id: string, quota: string): void {

@@ -3,6 +3,7 @@ import type { TimeMs } from "../../ids.ts";
 import type { Subject, TimeSpan } from "../search/subject.ts";
 import type { CheckResult } from "../../events/checked.ts";
 import type { RecordedEvent } from "../../events/event.ts";
+import type { LimitedKind } from "../impact/figures.ts";
 import type { RowImpact } from "../impact/row-impact.ts";
 
 export type RowKind =
@@ -79,6 +80,8 @@ interface OutlineCounts {
   readonly failed: number;
   readonly losses: number;
   readonly faults: number;
+  /** Of these, there may be more than were found. */
+  readonly limited?: readonly LimitedKind[];
 }
 
 /** The requests that began in a span of time, listed or not. */

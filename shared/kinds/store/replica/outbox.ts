@@ -7,7 +7,7 @@ import type { About } from "../../../node/types.ts";
 import type { OperationOutcome } from "../replication/types.ts";
 import { replyDetail, sentDetail } from "./describe.ts";
 import { mutationOf } from "./durable.ts";
-import type { StepNotes } from "./step-notes.ts";
+import { responseDetail, type StepNotes } from "./step-notes.ts";
 import type { DurableRecord, MessageBody, ReplicaConfig, Restored } from "./types.ts";
 
 export class StoreOutbox extends Outbox<MessageBody> {
@@ -33,6 +33,8 @@ export class StoreOutbox extends Outbox<MessageBody> {
   ): void {
     this.local("reply", about, () => {
       const detail = markedDefinite(replyDetail(outcome), about, outcome);
+      if (outcome.ok && this.lab !== undefined && about.op === "get" && outcome.result.raft === undefined)
+        return { ...detail, ...responseDetail(outcome.result.state) };
       const overdueMs = Math.round((this.now - deadline) * 1_000) / 1_000;
       return outcome.ok || overdueMs < 1 ? detail : { ...detail, overdueMs };
     });

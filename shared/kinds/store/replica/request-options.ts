@@ -9,9 +9,9 @@ import type { TransactionStep } from "../strong/operations.ts";
 import type { Detail } from "../../../events/event.ts";
 import type { Emitted } from "../../../node/types.ts";
 import type { DataRequest, Output, StoreRequest, StrongAsk } from "./types.ts";
-import { formatDot } from "../../../clock/dotted.ts";
 import { entriesText } from "../../../clock/vector-clock.ts";
 import { contextSeen } from "../replication/session.ts";
+import { responseDetail } from "./step-notes.ts";
 import type { OperationResult } from "../replication/types.ts";
 
 /** Keeps how clients asked, until the first event of each request comes. */
@@ -91,8 +91,7 @@ function dataDetail(request: DataRequest): Detail | null {
 function answerDetail({ state, session, raft }: OperationResult): Detail {
   if (raft !== undefined) return {};
   return {
-    context: entriesText(state.context),
-    versions: state.versions.map(({ dot }) => formatDot(dot)),
+    ...responseDetail(state),
     ...(session !== undefined && { session: Object.keys(session).length > 0 }),
   };
 }

@@ -40,6 +40,12 @@ const refusingEvents: ReadonlySet<string> = new Set([
 
 const dotsOf = ({ versions }: KeyState): string[] => versions.map(({ dot }) => formatDot(dot));
 
+/** What a client has got in a response. */
+export const responseDetail = (state: KeyState): { context: string[]; versions: string[] } => ({
+  context: entriesText(state.context),
+  versions: dotsOf(state),
+});
+
 export class StepNotes implements LabNotes {
   readonly #tracesOptions: () => boolean;
   /** The write whose version is about to be stored. */

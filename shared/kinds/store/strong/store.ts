@@ -416,6 +416,9 @@ export class StrongStore {
     this.#fx.note("raft-recovery", () => ({
       generation: next.generation,
       groups: replaced.map(({ number }) => number),
+      sources: next.groups.flatMap(({ voters }, group) =>
+        voters.map((member) => [group, nodeOfMember(member)] as const),
+      ),
     }));
     for (const group of replaced)
       if (next.groups[group.number]?.voters.includes(this.#self()) === true) group.applyUncommitted();

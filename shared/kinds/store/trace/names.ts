@@ -80,7 +80,7 @@ export const storeEvents = {
      * `isBeforeWrite`: the quorum is that of the read before a write.
      */
     quorum,
-    /** In a lab: the context that the client got, and the dots of the versions in the response. */
+    /** In a lab, and for each read of a run: the context that the client got, and the dots of the versions in the response. */
     context: optional(texts),
     versions: optional(texts),
     /** In a lab, for a causal request: whether the client's session has seen anything by now. */

@@ -100,7 +100,12 @@ export const raftEvents = {
   /** An invariant is broken. The node takes no part in this group until it is restarted. */
   "raft-violation": { group: number, invariant: text, why: text },
   /** An operator has recovered. The node abandons its log of these groups, and takes the data of the recovery. */
-  "raft-recovery": { generation: number, groups: list(number) },
+  "raft-recovery": {
+    generation: number,
+    groups: list(number),
+    /** For each group that starts again, the node whose replica it starts from. */
+    sources: optional(list(pair(number, text))),
+  },
   /** `node` belongs to groups that were formed separately from this node's. */
   "raft-rival": { node: text },
   /** A client asked for something other than a put, get or delete. `keys` are the strong keys that it may write. */

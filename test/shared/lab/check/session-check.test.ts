@@ -14,6 +14,7 @@ import { factsOf, outlineOf } from "../../../../shared/trace/outline/outline.ts"
 import { checkSentences, describeCheck } from "../../../../shared/trace/words/check.ts";
 import { sweepOver, sweepSeeds } from "../../../sweep.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
+import { foundIn } from "./counts.ts";
 import { checkedConflict, checkedSession, type VariantName, variants } from "./sessions.ts";
 
 async function started(params: CommandParams<"cluster.new"> = {}): Promise<DrivenLab> {
@@ -34,6 +35,10 @@ describe.each(sweepOver(Object.keys(variants) as VariantName[], 2))("a correct c
     expect(result).toMatchObject({ requests: counts.requests, failed: counts.failed });
     const conflicts = factsOf(EventLog.of(lab.recorded())).filter(({ kind }) => kind === "conflict");
     expect(result.findings.find(({ about }) => about === "siblings")?.examined ?? 0).toBe(conflicts.length);
+    const found = foundIn(lab, result);
+    expect(found.phases).toEqual(found.outline);
+    expect(found.recording).toEqual(found.outline);
+    if (found.check !== null) expect(found.outline).toEqual(found.check);
     if (counts.losses > 0) expect(describeCheck(result).outcome).toBe("allowed loss");
   });
 });

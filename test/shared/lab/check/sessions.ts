@@ -8,7 +8,7 @@ interface Variant {
   readonly cluster?: CommandParams<"cluster.new">;
   readonly client?: CommandParams<"load.set">["client"];
   /** Beside kills, pauses, partitions, bad links, slow disks, wrong clocks and power cuts. */
-  readonly extra?: "wipes" | "ring" | "quorums" | "counters";
+  readonly extra?: "wipes" | "losses" | "ring" | "quorums" | "counters";
   /** The causes that may excuse an anomaly. */
   readonly allows: readonly string[];
 }
@@ -37,6 +37,18 @@ export const variants = {
   counters: { cluster: { replication: { conflicts: { count: "counter" } } }, extra: "counters", allows: [] },
   wipes: { extra: "wipes", allows: ["disks"] },
   "wipes with W 1": { cluster: { r: 3, w: 1 }, extra: "wipes", allows: ["disks"] },
+  "wipes with weak quorums": { cluster: { r: 1, w: 1 }, extra: "losses", allows: ["disks", "quorums"] },
+  "wipes with retries": {
+    cluster: { r: 1, w: 1 },
+    client: retrying,
+    extra: "losses",
+    allows: ["disks", "quorums"],
+  },
+  "power cuts with weak quorums": {
+    cluster: { r: 1, w: 1, storage: { sync: "off" } },
+    extra: "losses",
+    allows: ["disks", "quorums"],
+  },
   "power cuts without sync": { cluster: { storage: { sync: "off" } }, allows: ["disks"] },
   "no tombstones": { cluster: { replication: { tombstones: false } }, allows: ["tombstones"] },
   "no repair": {
@@ -53,6 +65,7 @@ class Operator {
   readonly #variant: Variant;
   #values = 0;
   #isRingChanging = false;
+  #isolated: string | null = null;
 
   constructor(lab: DrivenLab, draw: Draw, variant: Variant) {
     this.#lab = lab;
@@ -78,6 +91,18 @@ class Operator {
       await this.#send("node.wipe", { node });
       if (draw.chance(0.5)) await this.#send("node.restart", { node });
     };
+    const lose = async () => {
+      const isolated = this.#isolated;
+      this.#isolated = isolated === null ? node : null;
+      if (isolated === null) return this.#send("partition.make", { kind: "isolate", node });
+      if (draw.chance(0.3)) await this.#send("disk.fault", { node: isolated, fault: { kind: "power-cut" } });
+      else {
+        await this.#send("node.kill", { node: isolated });
+        await this.#send("node.wipe", { node: isolated });
+      }
+      return this.#send("faults.end", {});
+    };
+    const stall = () => this.#send("disk.fault", { node, fault: { kind: "slow", ms: 1_500 } });
     const changeRing = async () => {
       if (this.#isRingChanging) return;
       this.#isRingChanging = true;
@@ -98,6 +123,7 @@ class Operator {
       () => this.#send("faults.end", {}),
       () => this.#send("faults.end", {}),
       ...(extra === "wipes" ? [wipe, wipe, wipe] : extra === "ring" ? [changeRing, changeRing] : []),
+      ...(extra === "losses" ? [stall, ...Array.from({ length: 12 }, () => lose)] : []),
     ];
     void draw.one(moves)();
   }

@@ -20,6 +20,7 @@ import { describeKeptAway } from "./kept-away.ts";
 import { describeEarlierLoss } from "./lost-write.ts";
 import { harmsBehind, holdingBackAt, stillHoldingBack, tenuresOf } from "./lost-copy.ts";
 import { holderOf, listingOf } from "../../../../trace/keys/holdings.ts";
+import { valuesRead } from "../../../../trace/keys/requests.ts";
 import { flowOf } from "../flow.ts";
 import type { Acknowledged, Answer, Read } from "./key-story.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
@@ -196,9 +197,11 @@ function standInsOf({ eventLog }: Inquiry, what: "read" | "write", reply: Record
 const keeping = ({ write, reply }: Acknowledged, node: string) =>
   ({ node, name: ["stored", "hint-kept"], key: reply.key, mentions: [write.dot] }) as const;
 
-/** That the read did not return the value. */
-const lacking = ({ reply }: Read, { write }: Acknowledged): Claim =>
-  is(reply, { name: "reply", lacks: write.value === null ? [] : [write.value] });
+/** That the read did not return the value, or if another write has the same value, the version. */
+function lacking({ reply }: Read, { write: { value, dot } }: Acknowledged): Claim {
+  const lacks = value === null ? [] : [valuesRead(reply)?.includes(value) === true ? dot : value];
+  return is(reply, { name: "reply", lacks });
+}
 
 function absenceAt(inquiry: Inquiry, read: Read, { node, event }: Answer, missed: Acknowledged): Sentence[] {
   const { write, reply } = missed;

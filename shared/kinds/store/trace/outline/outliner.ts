@@ -6,14 +6,19 @@ import type { Outliner } from "../../../../trace/outline/kind.ts";
 import { plainOutliner } from "../../../../trace/outline/plain.ts";
 import { keyOutcome, keyTitle } from "../../../../trace/keys/requests.ts";
 import { detailOf } from "../../../../events/typed.ts";
+import { marginNames } from "../availability/watcher.ts";
 import { reportingEvents } from "../replicas/reports.ts";
 import { conflictWatcher } from "./conflicts.ts";
 import { electionWatcher } from "./elections.ts";
 import { RecentExecutions } from "./executions.ts";
+import { inferredStaleReadWatcher } from "./inferred-stale-reads.ts";
 import { leaderWatcher } from "./leaders.ts";
+import { MadeVersions } from "./made-versions.ts";
+import { phaseMarginWatcher } from "./margins.ts";
 import { orderNames, orderWatcher } from "./orders.ts";
 import { Repairs } from "./repairs.ts";
-import { staleReadWatcher } from "./stale-reads.ts";
+import { ReplacedWrites } from "./replaced-writes.ts";
+import { StaleReads } from "./stale-reads.ts";
 import { StrongWrites } from "./strong-writes.ts";
 import { Versions } from "./versions.ts";
 import { keptApartName } from "../../../../text/shown-words.ts";
@@ -54,6 +59,7 @@ export const storeOutliner: Outliner = {
     ...carriers,
     ...reportingEvents,
     ...orderNames,
+    ...marginNames,
     "discarded",
     "renamed",
     "move",
@@ -62,19 +68,24 @@ export const storeOutliner: Outliner = {
     ),
   ]),
   watchers(parts) {
-    const copies = new Copies(parts, ({ name }) => carriers.has(name));
+    const made = new MadeVersions(parts);
+    const replaced = new ReplacedWrites(parts, made);
+    const copies = new Copies(parts, ({ name }) => carriers.has(name), replaced.judge.bind(replaced));
     const executions = new RecentExecutions(parts);
     return [
+      made,
+      new StaleReads(parts, copies, made),
       copies,
       executions,
       new Versions(parts, copies, executions),
       conflictWatcher(parts, copies, executions),
-      staleReadWatcher(parts, copies),
+      inferredStaleReadWatcher(parts, copies),
       new Repairs(parts, copies),
       new StrongWrites(parts),
       leaderWatcher(parts),
       electionWatcher(parts),
       orderWatcher(parts),
+      phaseMarginWatcher(parts),
     ];
   },
 };

@@ -62,6 +62,8 @@ export class Versions implements Watcher {
     else if (report !== null && report.reason !== "listing")
       for (const copy of report.copies)
         copies.set(copy.key, this.#after(copies.of(copy.key), event, report, copy), event);
+    else if (key !== undefined && name === "repeated")
+      copies.set(key, this.#repeated(copies.of(key), event), event);
     else if (key !== undefined && (name === "renamed" || name === "discarded"))
       copies.set(key, this.#rewritten(copies.of(key), event), event);
   }
@@ -117,6 +119,14 @@ export class Versions implements Watcher {
     const written = this.#copies.written(replaced, event, dot);
     const twins = asked && asked.op !== "get" ? this.#executions.add(asked, event, state) : none;
     return holding(withTwins(written, dot, twins), node, after);
+  }
+
+  /** A recognised retry may be the first attempt that is acknowledged. */
+  #repeated(state: KeyState, event: RecordedEvent): KeyState {
+    const [{ dot }, asked] = [detailOf(event, "repeated"), this.#parts.requests.of(event)?.asked];
+    const isOpen = ({ versions, acknowledged }: Write) => versions[0] === dot && acknowledged === undefined;
+    if (asked === undefined) return state;
+    return { ...state, writes: state.writes.map((write) => (isOpen(write) ? { ...write, asked } : write)) };
   }
 
   #rewritten(state: KeyState, event: RecordedEvent): KeyState {
