@@ -42,7 +42,7 @@ export interface RecorderOptions {
    * is empty.
    */
   readonly renew: (file: SessionFile, ending: Ending) => Promise<{ file: SessionFile; isWhole: boolean }>;
-  /** Records the current state, for a session that begins in the middle. */
+  /** Records the current state, for a session that begins in the middle. The recorder adds the standing acts. */
   readonly introduce: () => void;
   /**
    * Events of this life with a seq above `after`, from the node's own trace, in order; it may return only some of them.
@@ -139,6 +139,14 @@ export class Recorder {
    * all earlier ones.
    */
   lab<Name extends keyof LabEventDetails>(name: Name, detail: LabEventDetails[Name]): void {
+    this.#takeAct(name, detail);
+    // Nothing follows from the end of a request, and a load has many.
+    if (name === "request-ended" || name === "client-request") return;
+    this.standing.take(name, detail);
+    this.flush();
+  }
+
+  #takeAct(name: string, detail: object): void {
     const seq = this.accepted(labLane, this.#life) + 1;
     this.#take({
       node: labLane,
@@ -151,10 +159,6 @@ export class Recorder {
       clock: null,
       detail: detail as NonNullable<TraceEvent["detail"]>,
     });
-    // Nothing follows from the end of a request, and a load has many.
-    if (name === "request-ended" || name === "client-request") return;
-    this.standing.take(name, detail);
-    this.flush();
   }
 
   flush(): void {
@@ -304,7 +308,12 @@ export class Recorder {
   #introduce(): void {
     const waiting = this.#waiting;
     this.#waiting = [];
+    // The newest standing acts may be among the waiting events, and must not be recorded twice.
+    const unwritten = new StandingActs();
+    for (const { node, name, detail = {} } of waiting) if (node === labLane) unwritten.take(name, detail);
+    const earlier = this.standing.acts.slice(0, this.standing.acts.length - unwritten.acts.length);
     this.#options.introduce();
+    for (const { name, detail } of earlier) this.#takeAct(name, detail);
     this.#waiting.push(...waiting);
   }
 }

@@ -16,6 +16,8 @@ import { Recorder } from "../../../main/sessions/recorder.ts";
 import { SessionFile } from "../../../main/sessions/file.ts";
 import { Sessions } from "../../../main/sessions/sessions.ts";
 import type { RecordedEvent, TraceEvent } from "../../../shared/events/event.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
+import { faultIntervals } from "../../../shared/trace/faults/intervals.ts";
 import { skipped } from "../../skipped.ts";
 import { eventsOf } from "../lab/events.ts";
 import { eventually } from "../lab/running-lab.ts";
@@ -132,6 +134,31 @@ describe.skipIf(skipped(process.platform === "win32", "Windows keeps the names o
       expect(seqsOf(events).at(-1)).toBe(120);
       expect(notices).toEqual([expect.stringMatching(/was overwritten/)]);
       expect(recorder.file.info().note).toMatch(/What was recorded before/);
+    });
+
+    it("written over while faults are in force: the new one has each of them once", async () => {
+      const other = join(temporaryDir(), "other.lightcone");
+      const session = SessionFile.create(other, { id: "x", name: "Other", createdAt: 1, recordedBy: "" });
+      session.append(eventsOf("node-9", 1, 1, 20_000));
+      session.close();
+      const { recorder, emit } = record(temporaryDir());
+      emit(100);
+      recorder.lab("disk", { node: "node-1", slow: 50 });
+      recorder.lab("clock", { node: "node-2", offset: 5_000, drift: 0 });
+      recorder.lab("disk", { node: "node-3", full: true });
+      recorder.hold("The test needs events that wait.");
+      recorder.lab("disk", { node: "node-3", heal: true });
+      recorder.lab("disk", { node: "node-2", slow: 20 });
+      const [{ path }, { acts }] = [recorder.file, recorder.standing];
+      copyFileSync(other, path);
+      await eventually(() => expect(recorder.file.path).not.toBe(path));
+      const open = faultIntervals(EventLog.of(recorder.file.page(0, 1_000))).filter(({ to }) => to === null);
+      expect(open.map((each) => `${each.kind} ${"node" in each ? each.node : ""}`).sort()).toEqual([
+        "clock node-2",
+        "disk node-1",
+        "disk node-2",
+      ]);
+      expect(recorder.standing.acts).toEqual(acts);
     });
 
     it("whose log alone was removed holds all of it, under its own name", async () => {
