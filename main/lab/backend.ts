@@ -91,7 +91,7 @@ export interface NodeStarter extends NodeSource {
   start(launch: NodeLaunch, listener: NodeListener): NodeProcess;
   /** Events of this life with a seq above `after`, in order; it may return only some of them. */
   readTrace(dataDir: string, life: number, after: number): readonly TraceEvent[];
-  /** For a node that ended before it was ready. Null when it has begun no life. */
+  /** The newest life in the files of a node that is down. Null when it has begun none. */
   newestLife(dataDir: string): number | null;
   /** Deletes what a node that is down has stored: everything, or only its vector clock. */
   erase(node: NodeSetup, what: "all" | "clock"): void;

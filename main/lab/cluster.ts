@@ -279,6 +279,7 @@ export class Cluster implements LabCluster {
         .all()
         .map(({ id, state }) => ({ ...state, ...this.zones.fieldOf(id) }))
         .map((state) => (this.isJoined ? { ...state, refusals: refusalsOf(backend, state.id) } : state)),
+      ...(!this.isJoined && { nextNode: this.supervisor.nextNode }),
       links: this.#links.list(),
       partition: this.#links.partition,
       standingActs: this.recorder.standing.acts,

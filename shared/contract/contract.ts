@@ -680,6 +680,8 @@ const labStateSchema = z.object({
     zoneLatencyMs: z.number().optional(),
   }),
   nodes: z.array(nodeStateSchema),
+  /** The name that `node.add` gives next. Absent in a joined cluster. */
+  nextNode: z.string().optional(),
   /** The links between all nodes, one for each ordered pair. */
   links: z.array(linkStateSchema),
   partition: partitionStateSchema.nullable(),

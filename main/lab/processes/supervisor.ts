@@ -15,6 +15,7 @@ import { storageDefaults, type StorageSettings } from "../../../shared/contract/
 import { asNodeId } from "../../../shared/ids.ts";
 import type { Capacity } from "../../../shared/node/request-queue.ts";
 import { nodeIn } from "../../../shared/lab/node-checks.ts";
+import { NodeNumbers } from "../../../shared/lab/node-numbers.ts";
 import { Zones } from "../../../shared/lab/zones.ts";
 import type { LabToNode, NodeToLab } from "../../worker/control.ts";
 import type { Roster } from "../roster.ts";
@@ -87,9 +88,10 @@ export class Supervisor implements NodeOwner {
   readonly #secret: string;
   /** Wrong wall clocks, which stay wrong over restarts. */
   readonly #walls = new Map<string, Wall>();
+  /** The newest life on each node's disk before its latest start. It may belong to an earlier recording. */
+  readonly #earlierLives = new WeakMap<ManagedNode, number | null>();
   #capacity: Capacity | null = null;
-  /** Number of the last node that was made. Numbers are not used twice. */
-  #number = 0;
+  #numbers = new NodeNumbers();
   #removed: readonly string[] = [];
   /** The roster as it was last reported. */
   #roster = "";
@@ -107,6 +109,11 @@ export class Supervisor implements NodeOwner {
 
   all(): ManagedNode[] {
     return [...this.#nodes.values()];
+  }
+
+  /** The name of the next node that is added without one. */
+  get nextNode(): string {
+    return this.#numbers.next;
   }
 
   has(id: string): boolean {
@@ -137,12 +144,13 @@ export class Supervisor implements NodeOwner {
   async addNodes(wanted: number | readonly string[], zone?: string): Promise<ManagedNode[]> {
     const names =
       typeof wanted === "number"
-        ? Array.from({ length: wanted }, () => `node-${(this.#number += 1)}`)
+        ? Array.from({ length: wanted }, () => this.#numbers.take())
         : wanted;
     const taken = names.find((name) => this.#nodes.has(name));
     if (taken !== undefined) throw badInput(`There is a node "${taken}" already.`);
     const problem = problemOfFolders([...this.#nodes.keys(), ...names]);
     if (problem !== null) throw badInput(`${problem}.`);
+    this.#numbers.skip(names);
     const ports = await reservePorts(names.length);
     const { clockStore } = this.#options.settings;
     const storage = { ...storageDefaults, ...this.#options.settings.storage };
@@ -155,7 +163,8 @@ export class Supervisor implements NodeOwner {
   /** Adds the nodes of an earlier lab, on their old ports if those are free. */
   async restoreNodes({ nodes, removed, lastNumber, zoneLatencyMs = 0 }: Roster): Promise<ManagedNode[]> {
     this.zones.latencyMs = zoneLatencyMs;
-    this.#number = lastNumber;
+    this.#numbers = new NodeNumbers(lastNumber);
+    this.#numbers.skip([...nodes.map(({ id }) => id), ...removed]);
     this.#removed = removed;
     this.#hasServed = true;
     return this.#add(nodes, await reservePortsAgain(nodes.map(({ port }) => port)));
@@ -263,7 +272,11 @@ export class Supervisor implements NodeOwner {
       hasServed: this.#hasServed,
       isRun: this.#options.settings.scratch !== undefined,
     };
-    await node.start((listener) => starterOf(this.#options.backend).start(launch, listener));
+    await node.start((listener) => {
+      const starter = starterOf(this.#options.backend);
+      this.#earlierLives.set(node, starter.newestLife(node.dataDir));
+      return starter.start(launch, listener);
+    });
     this.#hasServed = true;
   }
 
@@ -361,8 +374,8 @@ export class Supervisor implements NodeOwner {
   }
 
   onExit(node: ManagedNode, exit: NodeExit, expected: boolean, startFailure: string | null): void {
-    const { recorder, backend } = this.#options;
-    const life = node.life ?? starterOf(backend).newestLife(node.dataDir);
+    const { recorder } = this.#options;
+    const life = node.life ?? this.#lifeBegunBy(node);
     if (life !== null) recorder.catchUp(node.id, life);
     recorder.lab("exited", {
       node: node.id,
@@ -378,6 +391,12 @@ export class Supervisor implements NodeOwner {
         exitSentence(node.id, exit, startFailure),
       );
     this.#watch();
+  }
+
+  /** Of a process that ended before it was ready. Null when it began no life, as when it refused a damaged log. */
+  #lifeBegunBy(node: ManagedNode): number | null {
+    const life = starterOf(this.#options.backend).newestLife(node.dataDir);
+    return life === this.#earlierLives.get(node) ? null : life;
   }
 
   onChange(): void {
@@ -402,7 +421,7 @@ export class Supervisor implements NodeOwner {
     const roster: Roster = {
       nodes,
       removed: [...this.#removed],
-      lastNumber: this.#number,
+      lastNumber: this.#numbers.last,
       ...(zoneLatencyMs > 0 && { zoneLatencyMs }),
     };
     const text = JSON.stringify(roster);

@@ -101,7 +101,7 @@ export class SimulatedCluster implements LabCluster {
     this.#watch = settings.kind.watch?.(settings.world);
     this.settings = settings;
     this.supervisor = supervisor;
-    this.faults = this.disks = new SimulatedFaults(parts, settings.world.nodes.length);
+    this.faults = this.disks = new SimulatedFaults(parts, settings.world.nodes);
     this.backend = settings.backend(parts);
     this.network = world.networkFaults;
     this.zones = world.machines.zones;
@@ -182,6 +182,7 @@ export class SimulatedCluster implements LabCluster {
       pace: tempo.pace,
       cluster: { ...this.backend.kind.state, ...this.zones.shown, name: this.settings.name },
       nodes: supervisor.all().map(({ state }) => ({ ...state, ...this.zones.fieldOf(state.id) })),
+      nextNode: this.faults.nextNode,
       links: this.#world.links.list(),
       partition: this.network.partition,
       standingActs: this.#standing.acts,

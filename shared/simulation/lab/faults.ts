@@ -2,7 +2,6 @@
 import { LabError } from "../../contract/errors.ts";
 import type { LiveDiskFault } from "../../contract/storage.ts";
 import type { NodeAct } from "../../faults/table.ts";
-import { asNodeId } from "../../ids.ts";
 import { recordDiskFault } from "../../lab/disk-faults.ts";
 import {
   checkRemove,
@@ -13,6 +12,7 @@ import {
   checkResume,
   pidToStop,
 } from "../../lab/node-checks.ts";
+import { NodeNumbers } from "../../lab/node-numbers.ts";
 import type { LabFaults, LabNode, LabRecorder, StoreChange } from "../../lab/types.ts";
 import type { FaultAction } from "../../scenario/run.types.ts";
 import type { World } from "../world.ts";
@@ -26,8 +26,6 @@ export interface SimulatedParts {
   readonly waits: Waits;
 }
 
-export const nodeName = (number: number) => asNodeId(`node-${number}`);
-
 export const noStorage = (): LabError =>
   new LabError(
     "refused",
@@ -38,12 +36,16 @@ export class SimulatedFaults implements LabFaults {
   readonly #parts: SimulatedParts;
   /** The newest act on each node, for which the next one waits. */
   readonly #turns = new WeakMap<LabNode, Promise<unknown>>();
-  /** Number of the last node that was made. Numbers are not used twice. */
-  #number: number;
+  readonly #numbers: NodeNumbers;
 
-  constructor(parts: SimulatedParts, nodes: number) {
+  constructor(parts: SimulatedParts, nodes: readonly string[]) {
     this.#parts = parts;
-    this.#number = nodes;
+    this.#numbers = new NodeNumbers(nodes.length).skip(nodes);
+  }
+
+  /** The name that `add` gives next. */
+  get nextNode(): string {
+    return this.#numbers.next;
   }
 
   /** Does not wait for other acts on the node, so that a node that is leaving can be killed. */
@@ -101,7 +103,7 @@ export class SimulatedFaults implements LabFaults {
   }
 
   async add({ zone }: { readonly zone?: string | undefined } = {}): Promise<string> {
-    const node = nodeName((this.#number += 1));
+    const node = this.#numbers.take();
     this.#parts.world.machines.zones.choose(node, zone);
     const adding = this.#act({ name: "add", value: node });
     this.#parts.supervisor.nodesChanged();

@@ -7,7 +7,8 @@ import { kindSettingsFor, labKindOf, nodesFor, simulatedKindOf } from "../../kin
 import type { NewCluster } from "../../lab/kind-lab.ts";
 import type { LabBackend } from "../../lab/types.ts";
 import { SimulatedBackend } from "./backend.ts";
-import { nodeName, noStorage, type SimulatedParts } from "./faults.ts";
+import { nodeName } from "../../lab/node-numbers.ts";
+import { noStorage, type SimulatedParts } from "./faults.ts";
 import type { SimulatedKind, WorldSettings } from "./kind.ts";
 
 export interface SimulatedSettings {

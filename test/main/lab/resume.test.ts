@@ -135,11 +135,13 @@ describe("a cluster of an earlier lab", () => {
   it("takes the place of the one that runs, which can be resumed in its turn", async () => {
     const lab = await RunningLab.start({ nodes: 2 });
     await lab.call("data.put", { node: "node-1", key: "k", value: "first" });
+    await lab.call("node.remove", await lab.call("node.add", {}));
     const first = (await lab.state()).cluster.name;
     await lab.call("cluster.new", { nodes: 1, preset: "lab" });
     const second = (await lab.state()).cluster.name;
     await lab.call("cluster.resume", { cluster: first });
-    expect((await lab.state()).cluster.name).toBe(first);
+    expect(await lab.state()).toMatchObject({ cluster: { name: first }, nextNode: "node-4" });
+    expect(await lab.call("node.add", {})).toEqual({ node: "node-4" });
     expect(await valuesOf(lab, "node-2", "k")).toEqual(["first"]);
     await expect(lab.call("cluster.resume", { cluster: first })).rejects.toThrow(/runs now/);
     await lab.call("cluster.resume", { cluster: second });
@@ -149,6 +151,37 @@ describe("a cluster of an earlier lab", () => {
       [first, false, 2],
     ]);
     await lab.close();
+  });
+
+  it("has no event of an earlier recording when a node refuses to start", async () => {
+    const lab = await RunningLab.start({ nodes: 1, storage: { recovery: "strict" } });
+    onTestFinished(() => lab.lab.close());
+    const node = "node-1";
+    const put = (key: string) => lab.call("data.put", { node, key, value: "v" });
+    const damage = { kind: "record", file: "transaction_log", offset: 2 } as const;
+    for (const key of ["a", "b"]) await put(key);
+    await lab.call("disk.damage", { node, damage });
+    await lab.call("disk.copy", { node, label: "older" });
+    await lab.call("undo", {});
+    await lab.call("node.restart", { node });
+    await put("c");
+    await lab.call("disk.damage", { node, damage });
+    const { name } = (await lab.state()).cluster;
+    await lab.call("cluster.new", { nodes: 1, preset: "lab" });
+    const eventsOfNode = async () => (await lab.recorded()).filter((event) => event.node === node);
+
+    await lab.call("cluster.resume", { cluster: name });
+    expect((await lab.node(node)).status).toBe("failed");
+    expect(await eventsOfNode()).toEqual([]);
+    // The backup ends with another life.
+    await lab.call("disk.putBack", { node, label: "older" });
+    await expect(lab.call("node.restart", { node })).rejects.toThrow(/damaged/);
+    expect(await eventsOfNode()).toEqual([]);
+
+    await lab.call("node.restart", { node, storage: { recovery: "salvage" } });
+    const { life } = await lab.node(node);
+    await lab.call("node.kill", { node });
+    expect(new Set((await eventsOfNode()).map((event) => event.life))).toEqual(new Set([life]));
   });
 
   it("is kept as long as one of its recordings", async () => {
