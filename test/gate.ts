@@ -40,7 +40,7 @@ export const inProcessFiles: readonly string[] = filesIn({
   "main/kinds/system/lab/network": "answer-losses owners port-table",
   "main/kinds/system/workload": "workload-process",
   "main/lab": "cluster-record lateness",
-  "main/lab/disks": "copies file-damage storage-files storage-reader",
+  "main/lab/disks": "copies file-damage health storage-files storage-reader",
   "main/lab/hosting": "app-image executable trace",
   "main/lab/joined": "clock-offset obstacles",
   "main/lab/processes": "exit-sentence managed-node ports",

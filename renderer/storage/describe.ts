@@ -81,27 +81,46 @@ export const startSnapshot = ({ snapshots, kinds, log }: NodeStorage) =>
     ? undefined
     : snapshots.find(({ position, problem }) => problem === null && position === log.replayFrom);
 
-/** Says what a start would have to do. A running node does not read its log, so `records` may show more damage. */
-export function describeReplay(view: NodeStorage, records: readonly RecordView[] = []): string {
+/** Says what a start would have to do. Only the lab's check of the files decides whether it would find damage. */
+export function describeReplay(view: NodeStorage): string {
   const { node, log, kinds } = view;
   const start = `At its next start, ${node}`;
   if (kinds.log === "memory") return `${start} has nothing to replay.`;
+  if (log.isDamagedAtStart === true) return `${start} will find damage in its log.`;
+  if (log.isChecking === true) return `Checking the older records of ${node} for damage…`;
   const snapshot = startSnapshot(view);
   const from = Math.max((snapshot?.position ?? 0) + 1, log.first);
-  const isTorn = ({ file, offset }: RecordView) =>
-    log.damage.some((each) => each.kind === "torn-tail" && each.file === file && each.offset <= offset);
-  const isDamaged =
-    log.damage.some(({ kind, before }) => kind !== "torn-tail" && (before ?? Infinity) > from) ||
-    records.some((record) => record.problem !== null && record.position >= from && !isTorn(record));
-  if (isDamaged) return `${start} will find damage in its log.`;
-  if (log.isChecking === true) return `Checking the older records of ${node} for damage…`;
   const replay =
     from > log.last
       ? "has nothing to replay"
       : from === log.last
         ? `replays record ${from}`
         : `replays records ${from} to ${log.last}`;
-  return snapshot === undefined ? `${start} ${replay}.` : `${start} loads one snapshot, and ${replay}.`;
+  const loads = snapshot === undefined ? "" : "loads one snapshot, and ";
+  // The lab cannot read the files of a joined node.
+  const unchecked = log.isDamagedAtStart === undefined ? ", unless its files are damaged" : "";
+  return `${start} ${loads}${replay}${unchecked}.`;
+}
+
+/** One sentence for each finding in the log and the snapshots. A torn tail is one of them, although it is not damage. */
+export const describeFindings = ({ log, snapshots }: NodeStorage): string[] => [
+  ...new Set([
+    ...log.damage.map(({ message }) => message),
+    ...snapshots.flatMap(({ problem }) => problem ?? []),
+  ]),
+];
+
+export const hasDamage = ({ log, snapshots }: NodeStorage): boolean =>
+  log.damage.some(({ kind }) => kind !== "torn-tail") || snapshots.some(({ problem }) => problem !== null);
+
+/** What the damage means for the node. Null without damage, and until all files are checked. */
+export function describeDamage(view: NodeStorage, isRunning: boolean): string | null {
+  const { node, log } = view;
+  if (!hasDamage(view) || log.isDamagedAtStart === undefined) return null;
+  if (!log.isDamagedAtStart) return `A file is damaged, but ${node} does not need that part to start.`;
+  return isRunning
+    ? `A file is damaged, and ${node} has not noticed: the node reads its log when it starts.`
+    : "A file is damaged. Start the node and watch how it recovers.";
 }
 
 /** Whether a record survives a power cut. Null when only the running node could tell. */

@@ -4,7 +4,14 @@ import { storedClockRows } from "../../shared/pictures/slides/added/clock-rows.t
 import { boundedCopy, type LogCopy, type LogLine } from "../../shared/pictures/slides/added/log/copy.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { sourceInStep } from "../base/stored-writes.ts";
-import { describeDurable, describeReplay, flushedTo, placeOfKind, storedClocks } from "./describe.ts";
+import {
+  describeDurable,
+  describeFindings,
+  describeReplay,
+  flushedTo,
+  placeOfKind,
+  storedClocks,
+} from "./describe.ts";
 import { foldTexts, recordTexts } from "./line-texts.ts";
 import type { Line } from "./lines.ts";
 import type { Replayed } from "./use-replay.ts";
@@ -13,7 +20,6 @@ import type { Followed } from "./values.tsx";
 interface ShownLog {
   readonly eventLog: EventLog;
   readonly view: NodeStorage;
-  readonly page: readonly RecordView[];
   readonly lines: readonly Line[];
   /** The index of the line that matters most. */
   readonly focus: number;
@@ -60,18 +66,18 @@ function copiedLine(line: Line, shown: ShownLog): LogLine {
 }
 
 export function logCopyOf(shown: ShownLog): LogCopy {
-  const { view, page, lines, focus, chosen, isReplayed, followed, keyCount } = shown;
+  const { view, lines, focus, chosen, isReplayed, followed, keyCount } = shown;
   const { node, log, faults, clock, lastStart, recovery } = view;
   const { title, nodes, rows } = storedClocks(view, chosen);
   const only = keyCount === null || followed.row === null ? "" : `: only key ${followed.row.key}`;
   return boundedCopy({
     title: `The log of ${node}, in ${placeOfKind(view.kinds.log)}${only}`,
-    summary: `${describeReplay(view, page)} ${describeDurable(view)}`,
+    summary: `${describeReplay(view)} ${describeDurable(view)}`,
     notices: [
       ...(lastStart?.isUnusual === true && recovery.length > 0 ? [`Last start: ${recovery.join(" ")}`] : []),
       ...(faults.length > 0 ? [`In force: ${faults.join(" ")}`] : []),
       ...(clock.value === null && clock.problem !== null ? [clock.problem] : []),
-      ...log.damage.map(({ message }) => message),
+      ...describeFindings(view),
     ],
     lines: lines.map((line) => ({
       ...copiedLine(line, shown),

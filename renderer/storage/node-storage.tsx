@@ -38,30 +38,17 @@ interface Props {
 /** The storage of one node of the live lab. Another node needs a new instance (`key`). */
 export function NodeStorageView(props: Props) {
   const { view, error, refresh } = useStorage(props.node.id, props.node.status);
-  if (view === null)
-    return <Notices node={props.node} view={null} error={error} isBroken={false} onUndone={refresh} />;
+  if (view === null) return <Notices node={props.node} view={null} error={error} onUndone={refresh} />;
   return <Contents {...props} view={view} error={error} refresh={refresh} />;
 }
 
 const inMemory =
   "There is no file to read or to break. To create one, restart the node with its log in SQLite or in files.";
 
-/** `isBroken`: the node's files were damaged in this life, so it has not noticed. */
-function useBreaking(node: NodeState, reread: () => void) {
-  const [brokenIn, setBrokenIn] = useState<number | null>(null);
-  const life = node.life ?? -1;
-  const breakIt = async (damage: FileDamage) => {
-    const question = questionOf(node.id, damage, node.pid !== null);
-    if (question !== null && !(await confirm(question))) return;
-    if ((await labStore.getState().run("disk.damage", { node: node.id, damage })) === undefined) return;
-    setBrokenIn(life);
-    reread();
-  };
-  const onUndone = () => {
-    setBrokenIn(null);
-    reread();
-  };
-  return { isBroken: brokenIn === life, breakIt, onUndone };
+async function breakFile(node: NodeState, damage: FileDamage): Promise<void> {
+  const question = questionOf(node.id, damage, node.pid !== null);
+  if (question === null || (await confirm(question)))
+    await labStore.getState().run("disk.damage", { node: node.id, damage });
 }
 
 function Contents({
@@ -83,14 +70,14 @@ function Contents({
     { view, records: records.listed, position: chosen?.position, subject: followed.row, othersAfter },
     isReadable,
   );
-  const { isBroken, breakIt, onUndone } = useBreaking(node, () => {
+  const reread = (): void => {
     refresh();
     void pager.reload();
-  });
+  };
   return (
     <>
-      <Headline view={view} status={node.status} records={page} isBroken={isBroken} />
-      <Notices {...{ node, view, error, isBroken, onUndone }} />
+      <Headline view={view} status={node.status} />
+      <Notices {...{ node, view, error }} onUndone={reread} />
       {side === "files" && (
         <LogDrawing
           view={view}
@@ -130,7 +117,7 @@ function Contents({
               view={view}
               record={chosen}
               records={page}
-              onBreak={(damage) => void breakIt(damage)}
+              onBreak={(damage) => void breakFile(node, damage).then(reread)}
             />
           )}
           {side === "files" && (

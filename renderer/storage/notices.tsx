@@ -8,7 +8,7 @@ import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { cx } from "../base/ui/cx.ts";
 import { Problem } from "../base/ui/form.tsx";
-import { refusalHelp } from "./describe.ts";
+import { describeDamage, describeFindings, hasDamage, refusalHelp } from "./describe.ts";
 import { firstSeen, nextSeen } from "./loss.ts";
 import styles from "./storage.module.css";
 
@@ -39,26 +39,19 @@ export function Notices(props: {
   readonly node: NodeState;
   readonly view: NodeStorage | null;
   readonly error: string | null;
-  readonly isBroken: boolean;
   readonly onUndone: () => void;
 }) {
-  const { node, view, error, isBroken } = props;
+  const { node, view, error } = props;
   const loss = useLoss(view);
   const { faults = [] } = view ?? {};
-  const found = view?.log.damage ?? [];
+  const found = view === null ? [] : describeFindings(view);
   const hasFailed = node.status === "failed" && node.error !== null;
-  const unnoticed =
-    node.pid === null
-      ? "A file is damaged. Start the node and watch how it recovers."
-      : `A file is damaged, and ${node.id} has not noticed: the node reads its log when it starts.`;
-  const lead = hasFailed ? refusalHelp : isBroken ? unnoticed : null;
+  const lead = hasFailed ? refusalHelp : view && describeDamage(view, node.pid !== null);
   const folded = lead === null ? found.slice(1) : found;
-  const sentences = [
-    lead ?? found[0]?.message,
-    loss,
-    faults.length > 0 && `In force: ${faults.join(" ")}`,
-  ].filter((each) => typeof each === "string");
-  const isSerious = hasFailed || found.some(({ kind }) => kind !== "torn-tail");
+  const sentences = [lead ?? found[0], loss, faults.length > 0 && `In force: ${faults.join(" ")}`].filter(
+    (each) => typeof each === "string",
+  );
+  const isSerious = hasFailed || (view !== null && hasDamage(view));
   return (
     <div className={styles["notices"]}>
       {!hasFailed && <Problem className={styles["problem"]} text={error} />}
@@ -78,12 +71,12 @@ export function Notices(props: {
               </span>
               <ChevronDown aria-hidden className={styles["icon"]} />
             </summary>
-            {folded.slice(0, listedMax).map(({ message, file, offset, kind }) => (
-              <p key={`${file} ${offset} ${kind}`}>{message}</p>
+            {folded.slice(0, listedMax).map((message) => (
+              <p key={message}>{message}</p>
             ))}
             {folded.length > listedMax && <p>And {plural(folded.length - listedMax, "more place")}.</p>}
           </details>
-          {lead !== null && <UndoButton node={node} onUndone={props.onUndone} />}
+          {(hasFailed || found.length > 0) && <UndoButton node={node} onUndone={props.onUndone} />}
         </div>
       )}
     </div>

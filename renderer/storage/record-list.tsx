@@ -75,7 +75,6 @@ export function RecordList({ view, records, replayed, followed }: ListProps) {
       followed,
       replayed,
       eventLog: labStore.getState().eventLog,
-      page: shown.page.records,
       keyCount: ofKey && (ofKey.count ?? listed.length),
       focus: focusAmong(list.current, lines, wantedRule ?? (chosen && idOf(chosen))),
     }),

@@ -120,6 +120,8 @@ export const storageViewSchema = z.object({
     replayFrom: z.number(),
     /** True while only the end of the log is checked. Damage, bytes and records before it may be left out. */
     isChecking: z.boolean().optional(),
+    /** Whether the next start would find damage in the log. Absent unless the lab has checked the files. */
+    isDamagedAtStart: z.boolean().optional(),
   }),
   snapshots: z.array(
     z.object({
@@ -130,7 +132,7 @@ export const storageViewSchema = z.object({
       rows: z.number(),
       /** The vector clock that it holds. Absent when its head is damaged. */
       clock: z.record(z.string(), z.number()).optional(),
-      /** Null when no problem was found in the snapshot's head. */
+      /** Null when no problem was found. Only the lab checks more than the snapshot's head. */
       problem: z.string().nullable(),
     }),
   ),

@@ -1,8 +1,9 @@
 /** Checks the log and the snapshots in a node's database, record by record. */
+import { snapshotDamage } from "../../storage/health/snapshot-damage.ts";
 import { scanTables } from "../../storage/log/sqlite-scan.ts";
 import type { LogOwner } from "../../storage/log/transaction-log.ts";
 import type { QuietDatabase } from "../../storage/quiet-database.ts";
-import { SnapshotError, type SnapshotInfo } from "../../storage/snapshots/snapshot-store.ts";
+import type { SnapshotInfo } from "../../storage/snapshots/snapshot-store.ts";
 import { SqliteSnapshotStore } from "../../storage/snapshots/sqlite-snapshot-store.ts";
 import type { Position } from "../../../shared/node/tables/types.ts";
 import { reportsOfLog } from "./check-log.ts";
@@ -38,13 +39,13 @@ async function checkOne(
   const { name, bytes, rows, position } = info;
   const about = { file: name, what: "snapshot", bytes } as const;
   const contents = describeSnapshot(info, rows);
-  let read = 0;
-  try {
-    const reading = store.open(position).rows()[Symbol.iterator]();
-    while (reading.next().done !== true) if (++read % rowsAtOnce === 0) await pause();
-    return fileReport(about, contents);
-  } catch (error) {
-    if (!(error instanceof SnapshotError)) throw error;
-    return fileReport(about, contents, [snapshotFinding(name, error.offset, error.message)]);
-  }
+  const steps = snapshotDamage(store, position);
+  let step = steps.next();
+  for (let read = 1; step.done !== true; step = steps.next()) if (++read % rowsAtOnce === 0) await pause();
+  const error = step.value;
+  return fileReport(
+    about,
+    contents,
+    error === null ? [] : [snapshotFinding(name, error.offset, error.message)],
+  );
 }

@@ -3,16 +3,13 @@
  * all of it.
  */
 import { existsSync } from "node:fs";
-import type { SnapshotKind } from "../../../shared/contract/storage.ts";
-import { RealDisk } from "../../storage/disk/real-disk.ts";
+import { readOnlySnapshots } from "../../storage/health/start-damage.ts";
 import { notedReach } from "../../storage/log-reach.ts";
 import type { LogOwner } from "../../storage/log/transaction-log.ts";
 import { checkFormat, databasePath } from "../../storage/node-database.ts";
 import { NodeStoreError } from "../../storage/node-store-error.ts";
 import { type QuietDatabase, readQuietly } from "../../storage/quiet-database.ts";
-import { FileSnapshotStore } from "../../storage/snapshots/file-snapshot-store.ts";
-import { SnapshotError, type SnapshotStore } from "../../storage/snapshots/snapshot-store.ts";
-import { SqliteSnapshotStore } from "../../storage/snapshots/sqlite-snapshot-store.ts";
+import { SnapshotError } from "../../storage/snapshots/snapshot-store.ts";
 import type { Position } from "../../../shared/node/tables/types.ts";
 import { ownerIn } from "./check-database.ts";
 
@@ -38,18 +35,6 @@ export function reachOfLog(dataDir: string, inUse: boolean): LogReach {
     if (!isKnown && (error as { code?: string }).code === undefined) throw error;
     return nowhere;
   }
-}
-
-export function readOnlySnapshots(
-  kind: SnapshotKind,
-  database: QuietDatabase["database"],
-  dataDir: string,
-  owner: LogOwner,
-): SnapshotStore {
-  const options = { owner, readOnly: true } as const;
-  return kind === "sqlite"
-    ? new SqliteSnapshotStore({ database, ...options })
-    : new FileSnapshotStore({ disk: new RealDisk(), dataDir, now: Date.now, ...options });
 }
 
 function reachIn({ database }: QuietDatabase, dataDir: string, owner: LogOwner): LogReach {

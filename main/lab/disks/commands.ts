@@ -5,6 +5,7 @@ import { type NodeStorage, storageViewSchema } from "../../../shared/contract/st
 import type { Cluster } from "../cluster.ts";
 import type { CommandContext } from "../command-context.ts";
 import { listCopies } from "./copies.ts";
+import { withHealth } from "./health.ts";
 import { httpRequest, readBody } from "../http.ts";
 import type { StorageReader } from "./storage-reader.ts";
 
@@ -59,7 +60,7 @@ function askIndex<Answer>(
   return readers.read(id, ask);
 }
 
-/** A running node describes its storage itself. */
+/** A running node describes its storage itself, and the lab checks its files. */
 async function storageOf(
   { supervisor, backend, readers }: Cluster,
   id: string,
@@ -81,6 +82,9 @@ async function storageOf(
   const copies = listCopies(node.dataDir);
   if (node.status !== "running")
     return { ...(await readers.read(id, (reader) => reader.view(isEarly))), copies };
+  const live = await ask();
+  const checked = await readers.read(id, (reader) => reader.health(isEarly));
   // Quarantined tables belong to no store, so the node does not report them.
-  return { ...(await ask()), setAside: await readers.read(id, (reader) => reader.setAside()), copies };
+  const setAside = await readers.read(id, (reader) => reader.setAside());
+  return { ...withHealth(live, checked), setAside, copies };
 }

@@ -1,6 +1,7 @@
 /**
  * Reads a node's storage from its data directory, and shows what the node would find if it were started, damage
  * included. Nothing is changed, opened for writing or locked, so this can be done as often as necessary.
+ * The log, the snapshots and the next start are judged by the code of `lightcone validate` (../../storage/health).
  *
  * Storage that cannot be read at all, such as a destroyed database, is shown as damage too: somebody may have broken it
  * on purpose, and wants to see that. A failure of the lab itself, such as that of its copy, is not damage, and is thrown.
@@ -14,10 +15,13 @@ import type { StorageSettings, StorageView } from "../../../shared/contract/stor
 import { asNodeId } from "../../../shared/ids.ts";
 import type { Position } from "../../../shared/node/tables/types.ts";
 import { finish } from "../../../shared/work.ts";
+import { disposable } from "../../files/with-file.ts";
 import { clockFile, readClockFile } from "../../storage/clocks/clock-file.ts";
 import { decodeStoredClock, readStoredClock } from "../../storage/clocks/stored-clock.ts";
 import { CopyError, isShortage } from "../../storage/copy-error.ts";
 import { RealDisk } from "../../storage/disk/real-disk.ts";
+import { snapshotDamage } from "../../storage/health/snapshot-damage.ts";
+import { startDamage } from "../../storage/health/start-damage.ts";
 import { notedReach } from "../../storage/log-reach.ts";
 import { scanSteps, segmentPlaces } from "../../storage/log/file-scan.ts";
 import { logFolder } from "../../storage/log/segment-files.ts";
@@ -44,7 +48,7 @@ type LogView = StorageView["log"];
 type SnapshotViews = StorageView["snapshots"];
 type ClockView = StorageView["clock"];
 
-/** How much of the log is read. The "end" of a short log is all of it. */
+/** How much of the log is read. The "end" of a short log is all of it, and leaves out the rows of snapshots. */
 export type Extent = "whole" | "end";
 
 /** The end of a log in SQLite, in transactions. That of a log in files is its newest segment. */
@@ -56,16 +60,19 @@ export const readStorage = (location: NodeStorageLocation): StorageView =>
 /** Reads like `readStorage`, with pauses. */
 export function storageSteps(location: NodeStorageLocation, extent: Extent): Generator<unknown, StorageView> {
   return withDatabase<StorageView>(location, function* (database, problem) {
-    const snapshots = snapshotsOf(location, database);
-    const sound = snapshots.filter((one) => one.problem === null);
-    const covered = Math.max(0, ...sound.map(({ position }) => position));
-    const log = yield* logOf(location, database, problem, covered, extent);
+    const listed = snapshotsOf(location, database);
+    const scanned = yield* logOf(location, database, problem, newestSound(listed), extent);
+    const isChecking = scanned.isChecking === true || (extent === "end" && listed.length > 0);
+    const snapshots = isChecking ? listed : yield* checkedSnapshots(location, database, listed);
+    const log = isChecking
+      ? { ...scanned, isChecking }
+      : yield* withStartDamage(scanned, location, database, problem, snapshots);
     return {
       node: location.owner.node,
       source: "files",
       dataDir: location.dataDir,
       kinds: { ...location.storage, clocks: location.clockStore },
-      log: { ...log, replayFrom: covered },
+      log: { ...log, replayFrom: newestSound(snapshots) },
       snapshots,
       clock: clockOf(location, database),
       setAside: withFilesSetAside(location.dataDir, yield* quarantinedTables(database)),
@@ -75,6 +82,9 @@ export function storageSteps(location: NodeStorageLocation, extent: Extent): Gen
     };
   });
 }
+
+const newestSound = (snapshots: SnapshotViews): Position =>
+  Math.max(0, ...snapshots.filter(({ problem }) => problem === null).map(({ position }) => position));
 
 /** The logs that were set aside within the database. */
 export const quarantineSteps = (location: NodeStorageLocation): Generator<unknown, StorageView["setAside"]> =>
@@ -150,6 +160,29 @@ function* logOf(
   }
 }
 
+/** `problem` says why the database cannot be read. A start needs it also for a log in files. */
+function* withStartDamage(
+  log: PartOfLog,
+  { dataDir, owner, isRunning: inUse, storage }: NodeStorageLocation,
+  database: Database.Database | null,
+  problem: string | null,
+  snapshots: SnapshotViews,
+): Generator<unknown, PartOfLog> {
+  if (problem !== null) {
+    const more = storage.log === "sqlite" ? [] : unreadable(problem).damage;
+    return { ...log, damage: [...more, ...log.damage], isDamagedAtStart: true };
+  }
+  const damagedSnapshots = new Set(snapshots.flatMap((each) => (each.problem === null ? [] : each.name)));
+  try {
+    const directory = { dataDir, owner, database, inUse, damagedSnapshots, found: log.damage };
+    const { all, unreported } = yield* startDamage(directory);
+    return { ...log, damage: [...unreported, ...log.damage], isDamagedAtStart: all.length > 0 };
+  } catch (error) {
+    const { damage } = unreadable(damageIn(error));
+    return { ...log, damage: log.damage.length > 0 ? log.damage : damage, isDamagedAtStart: true };
+  }
+}
+
 /** The position before the end of a long log. Null for a short one, and where damage hides its length. */
 export function beforeEndOfTable(database: Database.Database, owner: LogOwner): Position | null {
   if (!hasLogTables(database)) return null;
@@ -197,6 +230,22 @@ function snapshotsOf(location: NodeStorageLocation, database: Database.Database 
   } finally {
     store.close();
   }
+}
+
+function* checkedSnapshots(
+  location: NodeStorageLocation,
+  database: Database.Database | null,
+  listed: SnapshotViews,
+): Generator<void, SnapshotViews> {
+  const opened = snapshotStoreOf(location, database);
+  if (opened === null) return listed;
+  using store = disposable(opened);
+  const checked: SnapshotViews = [];
+  for (const each of listed) {
+    const error = each.problem === null ? yield* snapshotDamage(store, each.position) : null;
+    checked.push(error === null ? each : { ...each, problem: damageIn(error) });
+  }
+  return checked;
 }
 
 function clockOf(

@@ -5,6 +5,7 @@
  */
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as wait } from "node:timers/promises";
 import type { CommandParams, CommandResults } from "../../../shared/contract/contract.ts";
 import type { LogIndexing, RowReader } from "../../../shared/contract/log-contents.ts";
 import type { StorageView } from "../../../shared/contract/storage.ts";
@@ -29,7 +30,14 @@ interface Check {
   readonly end: Promise<StorageView | null>;
   readonly whole: Promise<StorageView | null>;
   isOver: boolean;
+  /** When a window's question may begin the next check. */
+  restsUntil: number;
 }
+
+/** The files of a running node change all the time. The rest after a check is this many times as long as the check. */
+const restFactor = 50;
+/** How long a window waits for a repeated check, before it gets the result of the previous one. */
+const recheckMs = 100;
 
 /** Each answer is null when the reader was closed or outdated before it was ready. A new reader must be asked then. */
 export class StorageReader {
@@ -40,6 +48,7 @@ export class StorageReader {
   readonly #copied: Promise<void> | null;
   #copy: QuietDatabase | Error | null = null;
   #check: Check | null = null;
+  #health: { readonly check: Check; readonly previous: Check | null } | null = null;
   #quarantined: Promise<StorageView["setAside"] | null> | null = null;
   #isClosed = false;
 
@@ -76,6 +85,22 @@ export class StorageReader {
     if (this.#check === null || (this.#check.isOver && this.#check.mark !== mark))
       this.#check = this.#beginCheck(mark);
     return isEarly && !this.#check.isOver ? this.#check.end : this.#check.whole;
+  }
+
+  /**
+   * Like `view`, for a running node. An early answer may be that of an earlier check. The lab's own damage is found at
+   * once, because it replaces the reader.
+   */
+  health(isEarly = false): Promise<StorageView | null> {
+    const last = this.#health?.check ?? null;
+    if (last === null || (last.isOver && (!isEarly || performance.now() >= last.restsUntil))) {
+      const mark = markOf(this.#log.dataDir);
+      if (mark !== last?.mark) this.#health = { check: this.#beginCheck(mark), previous: last };
+    }
+    const { check, previous } = this.#health!;
+    if (!isEarly || check.isOver) return check.whole;
+    if (previous === null) return check.end;
+    return Promise.race([check.whole, wait(recheckMs, null, { ref: false }).then(() => previous.whole)]);
   }
 
   /** Only a start sets tables aside, so they are measured once. */
@@ -129,12 +154,16 @@ export class StorageReader {
   }
 
   #beginCheck(mark: string): Check {
+    const began = performance.now();
     const end = this.#inTurns(storageSteps(this.#log, "end"));
     const whole = end.then((view) =>
       view?.log.isChecking === true ? this.#inTurns(storageSteps(this.#log, "whole")) : view,
     );
-    const check = { mark, end, whole, isOver: false };
-    const finish = () => void (check.isOver = true);
+    const check = { mark, end, whole, isOver: false, restsUntil: Infinity };
+    const finish = (): void => {
+      check.isOver = true;
+      check.restsUntil = performance.now() + restFactor * (performance.now() - began);
+    };
     whole.then(finish, finish);
     return check;
   }

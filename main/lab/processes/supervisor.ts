@@ -143,9 +143,7 @@ export class Supervisor implements NodeOwner {
   /** Adds new nodes, with these names or this many, without starting them. */
   async addNodes(wanted: number | readonly string[], zone?: string): Promise<ManagedNode[]> {
     const names =
-      typeof wanted === "number"
-        ? Array.from({ length: wanted }, () => this.#numbers.take())
-        : wanted;
+      typeof wanted === "number" ? Array.from({ length: wanted }, () => this.#numbers.take()) : wanted;
     const taken = names.find((name) => this.#nodes.has(name));
     if (taken !== undefined) throw badInput(`There is a node "${taken}" already.`);
     const problem = problemOfFolders([...this.#nodes.keys(), ...names]);

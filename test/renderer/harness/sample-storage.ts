@@ -146,6 +146,7 @@ function viewOf(props: {
       segments,
       damage: props.damage,
       replayFrom,
+      isDamagedAtStart: props.damage.some(({ after }) => after >= replayFrom),
     },
     snapshots: replayFrom === 0 ? [] : [snapshotAt(replayFrom), snapshotAt(Math.floor(count / 2))],
     clock: {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import {
+  describeDamage,
   describeDurable,
   isDurable,
   problemOf,
@@ -31,14 +32,28 @@ describe("a node's storage in words", () => {
     const view = storageOf(segments);
     expect(describeReplay(view)).toBe("At its next start, node-1 replays records 1 to 40.");
     const short = withSnapshot(view, 39);
-    expect(describeReplay(short, [broken(7)])).toBe(
+    expect(describeReplay(short)).toBe(
       "At its next start, node-1 loads one snapshot, and replays record 40.",
     );
-    expect(describeReplay(view, [broken(7)])).toBe("At its next start, node-1 will find damage in its log.");
+    expect(describeReplay(storageOf(segments, { isDamagedAtStart: true }))).toBe(
+      "At its next start, node-1 will find damage in its log.",
+    );
+    expect(describeReplay(storageOf(segments, { isDamagedAtStart: undefined }))).toBe(
+      "At its next start, node-1 replays records 1 to 40, unless its files are damaged.",
+    );
     expect(describeReplay(withSnapshot(view, 40))).toContain("nothing to replay");
     expect(describeReplay({ ...short, kinds: { ...view.kinds, snapshots: "memory" } })).toBe(
       describeReplay(view),
     );
+  });
+
+  it("tells what damage means for the next start", () => {
+    const place = { file: recordOf(1).file, offset: 264, length: 100, after: 2, before: 4, message: "" };
+    const described = (kind: "corrupt" | "torn-tail", isDamagedAtStart: boolean) =>
+      describeDamage(storageOf(segments, { damage: [{ ...place, kind }], isDamagedAtStart }), true);
+    expect(described("corrupt", true)).toContain("node-1 has not noticed");
+    expect(described("corrupt", false)).toContain("does not need that part to start");
+    expect(described("torn-tail", false)).toBeNull();
   });
 
   it("teaches what a log in memory means", () => {

@@ -41,7 +41,6 @@ it("a slide keeps the chosen record, the snapshot and the clock, and counts the 
     const lines = linesOf(view, page, chosen, new Map());
     const details = logCopyOf({
       view,
-      page,
       lines,
       chosen,
       eventLog: new EventLog(),

@@ -50,6 +50,7 @@ export function storageOf(
       segments: [...segments],
       damage: [],
       replayFrom: 0,
+      isDamagedAtStart: false,
       ...changes,
     },
     snapshots: [],

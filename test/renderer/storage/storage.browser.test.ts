@@ -284,6 +284,10 @@ describe("a node's storage in the window", () => {
   async function rebuildABrokenRecord(): Promise<void> {
     await showStorage("node-2");
     await breakRecord("fruit", "tear");
+    await choose("node-1");
+    await storage().getByText("At its next start, node-1 replays").waitFor();
+    await choose("node-2");
+    await storage().getByText("At its next start, node-2 will find damage in its log.").waitFor();
     const banner = storage().getByRole("status").filter({ hasText: "has not noticed" });
     await banner.getByRole("button", { name: /^Undo/ }).waitFor();
     await storage()

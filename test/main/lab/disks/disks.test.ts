@@ -84,6 +84,17 @@ describe("a cluster whose disks are broken on purpose", () => {
     await lab.untilAlive(three);
   });
 
+  it("tells of damage that a running node has not noticed, until it is undone", async () => {
+    const logOf = async () => (await lab.call("node.storage", { node: "node-1" })).log;
+    await put("hidden", "1");
+    await put("later", "1");
+    expect(await logOf()).toMatchObject({ damage: [], isDamagedAtStart: false });
+    await breakRecordOf("node-1", "hidden");
+    expect(await logOf()).toMatchObject({ damage: [{ kind: "corrupt" }], isDamagedAtStart: true });
+    await lab.call("undo", {});
+    expect(await logOf()).toMatchObject({ damage: [], isDamagedAtStart: false });
+  });
+
   it("a record that is broken is found at the start, and the data comes from the others", async () => {
     await put("broken", "sound");
     await put("after", "1");
