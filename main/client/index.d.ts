@@ -2882,6 +2882,7 @@ export type LabState = {
         >
       | undefined;
   }[];
+  nextNode?: string | undefined;
   links: {
     from: string;
     to: string;
@@ -3648,6 +3649,7 @@ export type StorageView = {
     }[];
     replayFrom: number;
     isChecking?: boolean | undefined;
+    isDamagedAtStart?: boolean | undefined;
   };
   snapshots: {
     name: string;

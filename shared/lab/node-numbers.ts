@@ -25,7 +25,8 @@ export class NodeNumbers {
 
   /** Counts the numbers of nodes that were named elsewhere as used. */
   skip(names: Iterable<string>): this {
-    for (const name of names) this.#last = Math.max(this.#last, Number(/^node-(\d{1,9})$/.exec(name)?.[1] ?? 0));
+    for (const name of names)
+      this.#last = Math.max(this.#last, Number(/^node-(\d{1,9})$/.exec(name)?.[1] ?? 0));
     return this;
   }
 }

@@ -3,7 +3,7 @@
  * of the Merkle diff, the chips of faults, and the lanes of a story. Each may stay only while it is true by the nodes' own
  * state. The views are put together as the window does it.
  */
-import { changeAt, openMoves } from "../../../renderer/kinds/store/ring/change.ts";
+import { changeAt } from "../../../renderer/kinds/store/ring/change.ts";
 import { formatDot } from "../../../shared/clock/dotted.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { asKey, type Key, type NodeId } from "../../../shared/ids.ts";
@@ -11,7 +11,7 @@ import { isCounted, isMoving } from "../../../shared/kinds/store/replication/reb
 import { changedRing } from "../../../shared/kinds/store/ring/change.ts";
 import { Ring } from "../../../shared/kinds/store/ring/ring.ts";
 import { focusAt } from "../../../shared/kinds/store/trace/divergence/focus.ts";
-import { changesUntil, othersOf } from "../../../shared/kinds/store/trace/ring/changes.ts";
+import { changesUntil, openMoves, othersOf } from "../../../shared/kinds/store/trace/ring/changes.ts";
 import { describeChange } from "../../../shared/kinds/store/trace/ring/words.ts";
 import { latestRequest } from "../../../shared/trace/clients/latest-request.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";

@@ -1,17 +1,9 @@
 /** Finds the join or leave that the ring shows at a moment. */
 import { asNodeId, type NodeId } from "../../../../shared/ids.ts";
-import type { ModelMove } from "../../../../shared/kinds/store/trace/owners.ts";
-import type { RecordedChange } from "../../../../shared/kinds/store/trace/ring/changes.ts";
+import { openMoves, type RecordedChange } from "../../../../shared/kinds/store/trace/ring/changes.ts";
+import { NodeNumbers } from "../../../../shared/lab/node-numbers.ts";
 import type { SessionModel } from "../../../../shared/trace/state/model.ts";
-import { isHalted } from "../../../base/nodes.ts";
-
-/** The moves that a node is carrying out. */
-export const openMoves = ({ moves, nodes }: SessionModel): ModelMove[] =>
-  [...moves.values()].filter(({ phase, node, isOfEarlierLife }) => {
-    const status = nodes.get(node)?.status ?? "removed";
-    if (isOfEarlierLife) return false;
-    return phase !== "done" && phase !== "given up" && (status === "starting" || !isHalted(status));
-  });
+import { type LabStore, labStore } from "../../../base/store.ts";
 
 /** Of the changes that are under way or have had news in the last `recentMs`, the one with the latest news. */
 export function changeAt(
@@ -31,8 +23,10 @@ export function changeAt(
     .at(-1);
 }
 
-/** The name that the lab would give to the next node. It does not use the number of a removed node again. */
-export function nextName({ nodes }: Pick<SessionModel, "nodes">): NodeId {
-  const numbers = [...nodes.keys()].map((node) => Number(/^node-(\d+)$/.exec(node)?.[1] ?? 0));
-  return asNodeId(`node-${Math.max(0, ...numbers) + 1}`);
-}
+/** The name that the lab gives to the next node. Undefined unless the present of a cluster that it runs is shown. */
+export const labsNextName = ({ lab, mode, cursor }: LabStore): string | undefined =>
+  mode.kind === "live" && cursor === null ? lab?.nextNode : undefined;
+
+/** The node of a join's preview. Where no node can be added, any unused name will do. */
+export const nextName = ({ nodes }: Pick<SessionModel, "nodes">): NodeId =>
+  asNodeId(labsNextName(labStore.getState()) ?? new NodeNumbers().skip(nodes.keys()).next);

@@ -1,8 +1,8 @@
 /** The joins, leaves and resyncs that are in progress, and the nodes that each waits for. */
+import { openMoves } from "../../../../shared/kinds/store/trace/ring/changes.ts";
 import { nodesLabel } from "../../../../shared/trace/faults/labels.ts";
 import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import { selectEvent } from "../../../base/store.ts";
-import { openMoves } from "./change.ts";
 import styles from "./ring.module.css";
 
 const verbs: Readonly<Record<string, string>> = { join: "joins", leave: "leaves", rebuild: "resyncs" };

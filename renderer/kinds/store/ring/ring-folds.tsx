@@ -1,9 +1,10 @@
 /** The folded rows beside the large ring: another key, a preview, and the state of keys and moves. */
 import { Plus } from "lucide-react";
-import { useId, useState } from "react";
+import { useEffect, useId, useState } from "react";
 import { asNodeId, type Key } from "../../../../shared/ids.ts";
 import { describeRange, groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { nodeOf } from "../../../../shared/kinds/store/trace/raft/state.ts";
+import { openMoves } from "../../../../shared/kinds/store/trace/ring/changes.ts";
 import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import { type Replication, ringIn } from "../../../../shared/kinds/store/trace/owners.ts";
 import { shownNodes } from "../../../base/nodes.ts";
@@ -14,12 +15,13 @@ import { Fold } from "../../../base/ui/fold.tsx";
 import { plural } from "../../../base/format.ts";
 import { useRefusal } from "../../../base/joined.ts";
 import { chooseKey, useSubject } from "../../../base/subject.ts";
-import { nextName } from "./change.ts";
+import { labsNextName, nextName } from "./change.ts";
 import { HealthPanel } from "./health-panel.tsx";
 import { KeyWalk } from "./key-walk.tsx";
 import { LoadTable } from "./load-table.tsx";
 import { MovedBars } from "./moved-bars.tsx";
 import { MovingKeys } from "./progress-panel.tsx";
+import { TransferTable } from "./transfer-table.tsx";
 import type {
   RingChange,
   ChangeTopic,
@@ -43,6 +45,7 @@ export function RingFolds(props: FoldsProps) {
   const { model, cluster, subject, followed, seen } = props;
   const { topic } = subject;
   const real = ringIn(model);
+  useEndOfPreview(props);
   return (
     <div>
       {topic.kind === "change" && topic.progress !== undefined && (
@@ -62,6 +65,9 @@ export function RingFolds(props: FoldsProps) {
       </Fold>
       <Fold title="Try a join or a leave">
         <PreviewField {...props} />
+        {topic.kind === "change" && topic.change.isPreview && (
+          <TransferTable {...{ model, cluster, topic }} />
+        )}
         {topic.kind === "change" && <Ways topic={topic} />}
       </Fold>
       <Fold title="Keys at risk">
@@ -74,6 +80,18 @@ export function RingFolds(props: FoldsProps) {
       )}
     </div>
   );
+}
+
+/** A preview ends when its join or leave begins. */
+function useEndOfPreview({ model, preview, onPreview }: FoldsProps): void {
+  const next = useLab(labsNextName);
+  const hasBegun =
+    preview?.kind === "join"
+      ? next !== undefined && next !== preview.node
+      : openMoves(model).some(({ kind, about }) => kind === "leave" && about === preview?.node);
+  useEffect(() => {
+    if (hasBegun) onPreview(null);
+  }, [hasBegun, onPreview]);
 }
 
 const offeredKeysMax = 200;
@@ -112,7 +130,7 @@ function KeyField({ seen, onPreview }: FoldsProps) {
 const joinValue = (zone: string | undefined) => (zone === undefined ? "join" : `join ${zone}`);
 
 function PreviewField({ model, preview, onPreview }: FoldsProps) {
-  const isLive = useLab((state) => state.mode.kind === "live");
+  const canAdd = useLab(labsNextName) !== undefined;
   const nodes = shownNodes(model);
   const next = nextName(model);
   const zones = [...new Set(Object.values(ringIn(model).zones ?? {}))];
@@ -141,7 +159,7 @@ function PreviewField({ model, preview, onPreview }: FoldsProps) {
           </option>
         ))}
       </SelectField>
-      {preview?.kind === "join" && isLive && (
+      {preview?.kind === "join" && canAdd && (
         <p>
           <Button
             variant="primary"
@@ -163,10 +181,13 @@ function PreviewField({ model, preview, onPreview }: FoldsProps) {
 
 const waysMax = 6;
 
-/** From which node to which the keys go, and how many copies follow them. */
+/** The changes of the first owner, and how many replicas follow them. */
 function Ways({ topic: { preview, change, n } }: { readonly topic: ChangeTopic }) {
   const { copies } = preview;
-  const methods = { "On the ring": preview.ring.ways, "With hash modulo n": preview.modulo.ways };
+  const methods = {
+    "First owners on the ring": preview.ring.ways,
+    "With hash modulo n": preview.modulo.ways,
+  };
   return (
     <>
       {Object.entries(methods).map(([name, ways]) => (
@@ -183,9 +204,8 @@ function Ways({ topic: { preview, change, n } }: { readonly topic: ChangeTopic }
         </ul>
       ))}
       <p className={styles["hint"]}>
-        These are the changes of the first owner. With {plural(n, "replica")} of each key,{" "}
-        {percent(copies.sent / copies.all)} of all replicas {change.isPreview ? "would be" : "are"} sent to
-        another node.
+        With {plural(n, "replica")} of each key, {percent(copies.sent / copies.all)} of all replicas{" "}
+        {change.isPreview ? "would get" : "get"} another owner.
       </p>
     </>
   );

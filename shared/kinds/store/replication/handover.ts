@@ -18,6 +18,7 @@ import { internal } from "../../../node/outbox.ts";
 import { nextBatchNumber, takeBatch } from "./batch.ts";
 import type { ReplicationEffects } from "./effects.ts";
 import type { PartOptions, ReplicationPart } from "./part.ts";
+import { isLastChance } from "./rebalance/last-chance.ts";
 import type { Placements, Rings } from "./rebalance/placements.ts";
 import { hasData, isCollecting, isEvicted, type Records, type TopologyRecord } from "./rebalance/records.ts";
 import { isReachable } from "./reach.ts";
@@ -187,9 +188,8 @@ export class Handover implements ReplicationPart {
   #scan(stream: Stream, keysAtMost: number): void {
     const { node, config } = this.#options;
     const { before, after, coming = [], record, search } = stream;
-    // So few nodes remain that an acknowledged write may be on none of them, although they are owners already.
-    const isLastChance =
-      record.node === node && record.phase === "leaving" && after.nodes.length <= config.n - config.w;
+    const sendsToAll =
+      record.node === node && record.phase === "leaving" && isLastChance(after.nodes.length, config);
     for (let seen = 0; seen < keysAtMost; seen++) {
       const { done, value: key } = search!.next();
       if (done) {
@@ -206,7 +206,7 @@ export class Handover implements ReplicationPart {
       }
       if (!owners.includes(node) && !isEvicted(record)) continue;
       for (const owner of after.owners(key, config.n)) {
-        if (isLastChance || !owners.includes(owner)) this.#queue(stream, owner, key);
+        if (sendsToAll || !owners.includes(owner)) this.#queue(stream, owner, key);
       }
     }
   }

@@ -21,6 +21,9 @@ import { temporaryDir } from "../temporary.ts";
 const [snapshotAt, last] = [40, 100];
 const hooks = { pause: () => Promise.resolve(), progress: () => undefined };
 
+const segment = (dataDir: string, index: number): string =>
+  join(dataDir, "log", readdirSync(join(dataDir, "log")).sort().at(index)!);
+
 describe.each(["sqlite", "file"] as const)("a log and a snapshot in %s", (log) => {
   async function begin() {
     const dataDir = temporaryDir();
@@ -72,8 +75,6 @@ describe.each(["sqlite", "file"] as const)("a log and a snapshot in %s", (log) =
     ],
     ["a truncated segment", "damaged", true, ({ dataDir }) => truncateSync(segment(dataDir, -1), 100)],
   ];
-  const segment = (dataDir: string, index: number): string =>
-    join(dataDir, "log", readdirSync(join(dataDir, "log")).sort().at(index)!);
 
   it.each<Case>([
     ["no damage", "sound", false, () => undefined],

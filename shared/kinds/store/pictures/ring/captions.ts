@@ -3,7 +3,7 @@ import { shortName } from "../../../../pictures/cluster/nodes.ts";
 import { nodesInOrder, nodesLabel, statusLabel } from "../../../../trace/faults/labels.ts";
 import { ownersOn } from "../../ring/arcs.ts";
 import {
-  describeChange,
+  describeReplicaChange,
   describeSetback,
   partiesOf,
   progressBars,
@@ -115,7 +115,7 @@ function movedLines(topic: ChangeTopic, isCountable: boolean): Line[] {
   return [loud(count), ...(to === "" ? [verb, from] : [verb + from, to]).map((text) => plain(text.trim()))];
 }
 
-const changeSentence = (topic: ChangeTopic) => describeChange(topic, topic.change.isPreview);
+const changeSentence = (topic: ChangeTopic) => describeReplicaChange(topic, topic.change.isPreview);
 
 /** "node-4 holds a hint for node-1". The small ring names the targets of several holders beside their discs. */
 function describeHints({ steps, hints }: KeyTopic, down: RingSubject["down"], isBrief: boolean): string {

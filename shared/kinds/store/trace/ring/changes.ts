@@ -15,7 +15,7 @@ import { isDown } from "../../../../trace/faults/processes.ts";
 import type { SessionModel } from "../../../../trace/state/model.ts";
 import { detailOf, isLab, isLocal } from "../../../../events/typed.ts";
 import { isAborted, type MemberChange } from "../../ring/change.ts";
-import { refillAfter, ringNodes } from "../owners.ts";
+import { type ModelMove, refillAfter, ringNodes } from "../owners.ts";
 
 export interface RecordedChange extends MemberChange {
   readonly beganAt: TimeMs;
@@ -28,6 +28,14 @@ export interface RecordedChange extends MemberChange {
   /** Of a leave that has failed: the node's "stop". */
   readonly failure?: RecordedEvent;
 }
+
+/** The moves that a node is carrying out. */
+export const openMoves = ({ moves, nodes }: SessionModel): ModelMove[] =>
+  [...moves.values()].filter(({ phase, node, isOfEarlierLife }) => {
+    const status = nodes.get(node)?.status ?? "removed";
+    if (isOfEarlierLife) return false;
+    return phase !== "done" && phase !== "given up" && status !== "paused" && !isDown(status);
+  });
 
 const hasFailed = (event: RecordedEvent): boolean => detailOf(event, "stop").failure !== undefined;
 

@@ -1,4 +1,5 @@
 /** A join or leave in words, for the window and for exports. */
+import { memoise } from "../../../../memoise.ts";
 import { counted, withCommas } from "../../../../text/phrases.ts";
 import { nodesLabel } from "../../../../trace/faults/labels.ts";
 import { type ChangedRing, isAborted, type MemberChange } from "../../ring/change.ts";
@@ -9,6 +10,29 @@ export function partiesOf({ moves }: ChangedRing) {
     givers: [...new Set(moves.map(({ node }) => node))],
     receivers: [...new Set(moves.map(({ receiver }) => receiver))],
   };
+}
+
+/** The nodes that give up a replica of some range in a join, or that get one in a leave. */
+const replicaPartiesOf = memoise(({ change, before, after, n }: ChangedRing): string[] => {
+  const [within, without] = change.kind === "join" ? [after, before] : [before, after];
+  const parties = new Set<string>();
+  for (const { position } of within.points) {
+    const owners = within.ownersAt(position, n);
+    if (!owners.includes(change.node)) continue;
+    for (const node of without.ownersAt(position, n)) if (!owners.includes(node)) parties.add(node);
+  }
+  return [...parties];
+});
+
+/**
+ * Like `describeChange`. With zones, replicas stay in their zone while first owners do not, so the arcs would name the
+ * wrong nodes.
+ */
+export function describeReplicaChange(changed: ChangedRing, isPreview: boolean): string {
+  const others = changed.before.zones === undefined || changed.n === 1 ? [] : replicaPartiesOf(changed);
+  return others.length === 0
+    ? describeChange(changed, isPreview)
+    : describeExchange(changed, "replicas", others, isPreview);
 }
 
 /** What has become of a change that does not go on, and what follows from that. Null for any other change. */
@@ -36,19 +60,23 @@ export function describeSetback({
 
 /** "E joins, and takes keys from C only" */
 export function describeChange(changed: ChangedRing, isPreview = false): string {
-  const {
-    change: { kind, node },
-    before,
-    after,
-    n,
-  } = changed;
-  const setback = describeSetback(changed.change);
+  const others = partiesOf(changed)[changed.change.kind === "join" ? "givers" : "receivers"];
+  // An arc may have no key, and further copies move between nodes that exchange no arc.
+  const what = changed.n === 1 && others.length === 1 ? "keys" : "arcs";
+  return describeExchange(changed, what, others, isPreview);
+}
+
+function describeExchange(
+  { change, before, after }: ChangedRing,
+  what: string,
+  others: readonly string[],
+  isPreview: boolean,
+): string {
+  const { kind, node } = change;
+  const setback = describeSetback(change);
   if (setback !== null) return setback[0];
-  const others = partiesOf(changed)[kind === "join" ? "givers" : "receivers"];
   const isAll = others.length > 1 && others.length === Math.min(before.nodes.length, after.nodes.length);
   const whom = isAll ? "all others" : `${nodesLabel(others)} only`;
-  // An arc may have no key, and further copies move between nodes that exchange no arc.
-  const what = n === 1 && others.length === 1 ? "keys" : "arcs";
   if (kind === "join") return `${node} ${isPreview ? "would take" : "joins, and takes"} ${what} from ${whom}`;
   return isPreview
     ? `The ${what} of ${node} would go to ${whom}`

@@ -1,4 +1,7 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { labStore } from "../../../../../renderer/base/store.ts";
+import type { LabState } from "../../../../../shared/contract/contract.ts";
+import { DrivenLab } from "../../../../shared/simulation/lab/driven-lab.ts";
 import { changeAt, nextName } from "../../../../../renderer/kinds/store/ring/change.ts";
 import { changesUntil } from "../../../../../shared/kinds/store/trace/ring/changes.ts";
 import { type Detail, labLane } from "../../../../../shared/events/event.ts";
@@ -42,5 +45,15 @@ describe("the join or leave that the ring shows", () => {
 
   it("is previewed with a number that no removed node had", () => {
     expect(nextName(modelAt(eventLog, null))).toBe("node-4");
+  });
+
+  it("is previewed with the lab's next name, which also skips the nodes of earlier recordings", async () => {
+    const lab = new DrivenLab();
+    await lab.call("cluster.new", { nodes: 3, preset: "lab" });
+    await lab.call("node.remove", await lab.call("node.add", {}));
+    onTestFinished(() => labStore.setState({ lab: null }));
+    labStore.setState({ lab: lab.state() as LabState });
+    const name = nextName(modelAt(eventLog, founded));
+    expect([name, await lab.call("node.add", {})]).toEqual(["node-5", { node: "node-5" }]);
   });
 });

@@ -1,6 +1,6 @@
 /** Joins and leaves that do not come to their end: what the ring and the outline say, against the nodes' own records. */
 import { describe, expect, it } from "vitest";
-import { changeAt, openMoves } from "../../../../../renderer/kinds/store/ring/change.ts";
+import { changeAt } from "../../../../../renderer/kinds/store/ring/change.ts";
 import type { RecordedEvent } from "../../../../../shared/events/event.ts";
 import { explainRow } from "../../../../../shared/explain/causes/rows.ts";
 import { Inquiry } from "../../../../../shared/explain/explanation.ts";
@@ -11,6 +11,7 @@ import { replicaOf } from "../../../../../shared/kinds/store/simulation/adapter.
 import {
   changeBehind,
   changesUntil,
+  openMoves,
   othersOf,
 } from "../../../../../shared/kinds/store/trace/ring/changes.ts";
 import { progressOf } from "../../../../../shared/kinds/store/trace/ring/progress.ts";
