@@ -9,7 +9,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import type { NodeState } from "../../../shared/contract/contract.ts";
 import { workerEntry } from "../../entries.ts";
 import { skipped } from "../../skipped.ts";
-import { RunningLab } from "./running-lab.ts";
+import { eventually, RunningLab } from "./running-lab.ts";
 import { temporaryDir } from "./temporary.ts";
 
 const valuesOf = async (lab: RunningLab, node: string, key: string) =>
@@ -180,8 +180,9 @@ describe("a cluster of an earlier lab", () => {
 
     await lab.call("node.restart", { node, storage: { recovery: "salvage" } });
     const { life } = await lab.node(node);
-    await lab.call("node.kill", { node });
-    expect(new Set((await eventsOfNode()).map((event) => event.life))).toEqual(new Set([life]));
+    await eventually(async () =>
+      expect(new Set((await eventsOfNode()).map((event) => event.life))).toEqual(new Set([life])),
+    );
   });
 
   it("is kept as long as one of its recordings", async () => {
