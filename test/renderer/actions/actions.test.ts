@@ -242,3 +242,11 @@ it.each(["isolate", "halves", "bridge", "one-way", "majorities-ring"] as const)(
     }
   },
 );
+
+it("says that a removed node is evicted unless it runs", () => {
+  const [ofRunning, ofKilled] = [withStatus("running"), withStatus("killed")].map(
+    (state) => actionsFor(node1, state).find(({ id }) => id === "node.remove")!.ask!.text,
+  );
+  expect(ofRunning).toMatch(/^node-1 leaves gracefully/);
+  expect(ofKilled).toMatch(/^node-1 is not running .* so it is evicted\./);
+});

@@ -67,8 +67,7 @@ function describePresent(
   if (unknown !== undefined) return `Availability is not known: ${describeDoubt(unknown.doubt)}.`;
   const { least, most, of } = respondingIn(shares);
   if (only(shares, "working").every((outcome) => outcome.responding.length === outcome.of)) return null;
-  const responding = new Set(only(shares, "working").flatMap((outcome) => outcome.responding));
-  const place = placeOf(zones, protocol === "raft" ? side : [...responding]) ?? "within reach";
+  const place = placeOf(zones, protocol === "raft" ? side : shares.responding) ?? "within reach";
   if (protocol === "raft") return `Raft has ${least} of ${plural(of, "voter")} ${place}: a majority.`;
   if (needsFallbacks(availability, least))
     return "Every key can still be read and written, some only with fallback nodes.";

@@ -14,9 +14,10 @@ import { Cache, oncePer } from "../../../../memoise.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import { intervalsAt } from "../../../../trace/faults/in-force.ts";
 import type { SessionModel } from "../../../../trace/state/model.ts";
-import { Ring, ringSize } from "../../ring/ring.ts";
+import { Ring } from "../../ring/ring.ts";
 import { isAllStrong, isStrongIn } from "../owners.ts";
 import { groupOfKey } from "../raft/groups.ts";
+import { alikeArcs, rolesIn } from "./arcs.ts";
 import { Contacts } from "./contacts.ts";
 import { allOf, type Bounds, type Margin, marginOf, oneOf } from "./margin.ts";
 import { agreed, type Doubt, type Operation, type Outcome, unknown } from "./outcome.ts";
@@ -32,10 +33,14 @@ export interface Requests {
   readonly bounds: Bounds;
 }
 
-/** A part of the keys: a share of the ring, or a Raft group. The shares of either add up to 1. */
+/**
+ * A part of the keys: a Raft group, or the arcs of the ring whose owners are interchangeable. The shares of either add up
+ * to 1. `requests` are those of one arc, and `counterpartsOf` has the nodes that take a node's place on all of them.
+ */
 export interface Range {
   readonly share: number;
   readonly requests: Requests;
+  readonly counterpartsOf: (node: NodeId) => readonly NodeId[];
 }
 
 export type Protocol = "ring" | "raft";
@@ -99,7 +104,12 @@ export class Availability {
   }
 
   boundsOf(protocol: Protocol): Bounds {
-    return (this.#bounds[protocol] ??= allOf(this.rangesOf(protocol).map(({ requests }) => requests.bounds)));
+    return (this.#bounds[protocol] ??= allOf(
+      this.rangesOf(protocol).map(({ requests: { bounds }, counterpartsOf }) => ({
+        ...bounds,
+        needed: bounds.needed.flatMap(counterpartsOf),
+      })),
+    ));
   }
 
   #groups(): Range[] {
@@ -107,20 +117,29 @@ export class Availability {
     return Array.from({ length: count }, (_, group) => ({
       share: 1 / count,
       requests: this.#ofGroup(group),
+      counterpartsOf: (node) => [node],
     }));
   }
 
   #arcs(): Range[] {
     const nodes = this.#possible.rings.flatMap(({ placements }) => placements.everybody.nodes);
-    const { points } = Ring.of(nodes, this.situation.replication.virtualNodes);
-    if (points.length < 2) return [{ share: 1, requests: this.#at(0) }];
-    const shares = new Map<Requests, number>();
-    for (const [index, { position }] of points.entries()) {
-      const length = (position - points.at(index - 1)!.position + ringSize) % ringSize;
-      const requests = this.#at(position);
-      shares.set(requests, (shares.get(requests) ?? 0) + length / ringSize);
-    }
-    return Array.from(shares, ([requests, share]) => ({ share, requests }));
+    const ring = Ring.of(nodes, this.situation.replication.virtualNodes);
+    const arcs = alikeArcs(
+      ring,
+      (position) => this.#listsAt(position),
+      rolesIn(this.situation, this.#contacts),
+    );
+    return arcs.map(({ position, ...arc }) => ({ ...arc, requests: this.#at(position) }));
+  }
+
+  /** All that decides how the keys at this position fare. The order of the fallback nodes does only if some are silent. */
+  #listsAt(position: number): (readonly NodeId[])[] {
+    const { replication, isSloppy } = this.situation;
+    return this.#possible.rings.flatMap(({ placements }) => {
+      const { owners, others = [] } = placements.at(position, replication.n);
+      const hasWalk = isSloppy && this.#setting.hasSilence;
+      return [owners, ...others, hasWalk ? placements.ring.ownersAt(position, Infinity) : []];
+    });
   }
 
   #ofGroup(group: number): Requests {
@@ -133,17 +152,11 @@ export class Availability {
   }
 
   #at(position: number): Requests {
-    const { replication, isSloppy, hasOtherSettings, places } = this.situation;
+    const { hasOtherSettings, places } = this.situation;
     const { rings, doubt } = this.#possible;
     if (hasOtherSettings || rings.length === 0)
       return this.#once("ring", () => doubted(hasOtherSettings ? { kind: "settings" } : doubt!));
-    // The order of the fallback nodes matters only if some of them do not respond.
-    const name = rings.map(({ placements }) => {
-      const { owners, others = [] } = placements.at(position, replication.n);
-      const walk = isSloppy && this.#setting.hasSilence ? placements.ring.ownersAt(position, Infinity) : [];
-      return [owners, ...others, walk].join(" ");
-    });
-    return this.#once(name.join("\n"), () => {
+    return this.#once(this.#listsAt(position).join(" "), () => {
       const on = (some: PossibleRings): RingRequests[] =>
         some.rings.map((ring) => new RingRequests(this.#setting, ring, position));
       const possible = on(this.#possible);

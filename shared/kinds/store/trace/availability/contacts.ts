@@ -96,12 +96,13 @@ export class Contacts {
   #isProbedByAll(target: NodeId): boolean {
     if (this.#isProbed.has(target)) return this.#isProbed.get(target)!;
     const { running, links, probeHelpers } = this.#situation;
-    const talk = (a: NodeId, b: NodeId): boolean => !(pairName(a, b) in links || pairName(b, a) in links);
+    const isFast = (a: NodeId, b: NodeId): boolean => !(pairName(a, b) in links || pairName(b, a) in links);
+    const delivers = (a: NodeId, b: NodeId): boolean => (links[pairName(a, b)] ?? "delayed") === "delayed";
     const peers = running.filter((node) => node !== target && this.#shareRumours(node, target));
     const isProbed = peers.every((prober) => {
-      if (talk(prober, target)) return true;
+      if (delivers(prober, target) && delivers(target, prober)) return true;
       const helpers = peers.filter((helper) => helper !== prober);
-      const useless = helpers.filter((helper) => !talk(prober, helper) || !talk(helper, target));
+      const useless = helpers.filter((helper) => !isFast(prober, helper) || !isFast(helper, target));
       return useless.length < Math.min(probeHelpers, helpers.length);
     });
     this.#isProbed.set(target, isProbed);

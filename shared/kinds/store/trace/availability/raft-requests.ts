@@ -84,7 +84,7 @@ export class RaftRequests {
           (hears(leader.node, member.node) && others.includes(leader)) || (!preVote && others.length > 0)
         );
       // Without pre-vote, a voter that misses heartbeats raises its term, and that deposes the leader.
-      const mayMiss = `${leader.node}>${member.node}` in this.#situation.links;
+      const mayMiss = (this.#situation.links[`${leader.node}>${member.node}`] ?? "delayed") !== "delayed";
       return (
         !preVote &&
         elections !== "manual" &&

@@ -18,6 +18,8 @@ export interface Shares {
   readonly failing: Readonly<Record<Operation, number>>;
   /** Of the reads and writes of all ranges. */
   readonly outcomes: readonly Outcome[];
+  /** The replicas or voters that respond to some request that works. */
+  readonly responding: readonly NodeId[];
 }
 
 export function sharesOf(
@@ -26,12 +28,15 @@ export function sharesOf(
   entries: readonly NodeId[] = availability.situation.running,
 ): Shares {
   const shares = { read: 0, write: 0 };
-  const outcomes = availability.rangesOf(protocol).flatMap(({ share, requests }) =>
+  const responding = new Set<NodeId>();
+  const outcomes = availability.rangesOf(protocol).flatMap(({ share, requests, counterpartsOf }) =>
     operations.map((operation) => {
       const outcome = throughAny(requests, entries, operation);
       if (outcome.is === "failing") shares[operation] += share;
+      if (outcome.is === "working")
+        for (const node of outcome.responding.flatMap(counterpartsOf)) responding.add(node);
       return outcome;
     }),
   );
-  return { failing: shares, outcomes };
+  return { failing: shares, outcomes, responding: [...responding] };
 }

@@ -32,6 +32,9 @@ export interface Place {
   readonly earlier: readonly Phase[];
 }
 
+/** "delayed": it delivers in time, except for a probe through a helper. */
+type LinkState = "blocked" | "delayed" | Doubt;
+
 export type Member = Pick<
   RaftMember,
   "node" | "group" | "name" | "role" | "term" | "leader" | "configuration"
@@ -50,8 +53,8 @@ export interface Situation extends Pick<
   /** Those that may reject their own clients. */
   readonly overloaded: readonly NodeId[];
   readonly unready: readonly NodeId[];
-  /** By "a>b", the links between running nodes that do not certainly deliver in time. */
-  readonly links: Readonly<Record<string, "blocked" | Doubt>>;
+  /** By "a>b", the links between running nodes that may deliver late or not at all. */
+  readonly links: Readonly<Record<string, LinkState>>;
   /** By "observer>node", those other than "alive". Null: the beliefs are what they will settle to. */
   readonly beliefs: Readonly<Record<string, MemberStatus>> | null;
   readonly places: readonly Place[];
@@ -68,6 +71,8 @@ export type Observed = Pick<
 const overloadMs = 2_000;
 /** Up to this one-way latency, forwarded requests, probes and heartbeats arrive within their usual timeouts. */
 const latencyMsMax = 80;
+/** A probe through a helper crosses four links in less than half of a probe interval. */
+const helperLatencyMsMax = 20;
 
 export const overloadedIn = ({ service, at }: { readonly service: Service; readonly at: TimeMs }): string[] =>
   Object.keys(service.overloadedAt).filter((node) => at - service.overloadedAt[node]! < overloadMs);
@@ -145,7 +150,7 @@ function linksAmong(
   const rules = faults.flatMap((fault) =>
     fault.kind === "rule" && fault.rule.do !== "duplicate" ? fault.rule : [],
   );
-  const stateOf = (from: NodeId, to: NodeId): "blocked" | Doubt | null => {
+  const stateOf = (from: NodeId, to: NodeId): LinkState | null => {
     const recorded = links.get(pairName(from, to));
     const { blocked, loss = 0, latency } = recorded === undefined ? {} : settingsIn(recorded);
     if (blocked === true || loss === 1 || cut.has(pairName(from, to))) return "blocked";
@@ -153,9 +158,10 @@ function linksAmong(
     if (rules.some((rule) => (rule.from ?? from) === from && (rule.to ?? to) === to))
       return { kind: "rule", from, to };
     const zoneMs = service.zoneOf[from] === service.zoneOf[to] ? 0 : service.zoneLatencyMs;
-    return zoneMs + (latency ? longestOf(latency) : 0) > latencyMsMax ? { kind: "latency", from, to } : null;
+    const ms = zoneMs + (latency ? longestOf(latency) : 0);
+    return ms > latencyMsMax ? { kind: "latency", from, to } : ms > helperLatencyMsMax ? "delayed" : null;
   };
-  const found: Record<string, "blocked" | Doubt> = {};
+  const found: Record<string, LinkState> = {};
   for (const from of running)
     for (const to of running) {
       const state = from === to ? null : stateOf(from, to);

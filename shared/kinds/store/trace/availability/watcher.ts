@@ -4,7 +4,7 @@
  *
  * The watcher needs the lab's events, and those in `marginNames`. It folds them as the views do, into a state that it
  * replaces in the journal, and ignores requests. `margin` works nothing out until it is called, and returns the same
- * result until the situation changes. A new situation costs milliseconds, so call it once a second or once a phase, and
+ * result until the situation changes. A new situation costs some milliseconds, so call it once a second or once a phase, and
  * not for each event. It may be called in `pass`. It returns null before the cluster has a node.
  */
 import { labLane, type RecordedEvent } from "../../../../events/event.ts";

@@ -5,9 +5,12 @@ import {
   describeNeed,
   describeRemoval,
 } from "../../../../../../shared/kinds/store/trace/availability/words.ts";
+import { allOf } from "../../../../../../shared/kinds/store/trace/availability/margin.ts";
+import type { Situation } from "../../../../../../shared/kinds/store/trace/availability/situation.ts";
+import { Ring } from "../../../../../../shared/kinds/store/ring/ring.ts";
 import { sweepSeeds } from "../../../../../sweep.ts";
 import { disagrees, play, Trial } from "./generated.ts";
-import { named, settled } from "./situations.ts";
+import { blocked, named, settled } from "./situations.ts";
 
 const key = asKey("k5");
 
@@ -54,6 +57,24 @@ describe("the model of availability", () => {
     });
     expect(requests.through(asNodeId("node-4"), "read").is).toBe("working");
     expect(trial.watchedMargin).toEqual(spare(0));
+  });
+
+  it("does not count on probes through a helper in a distant zone", async () => {
+    const trial = await started({
+      nodes: 3,
+      zones: ["eu-a", "eu-b", "eu-c"],
+      zoneLatencyMs: 40,
+      n: 2,
+      r: 1,
+      w: 1,
+    });
+    const [owner, other] = Ring.of(named("123")).owners(key, 2);
+    const entry = named("123").find((node) => node !== owner && node !== other)!;
+    await trial.block([entry, owner!]);
+    expect(trial.availability.ofKey(key).through(entry, "read")).toEqual({
+      is: "unknown",
+      doubt: { kind: "flapping", node: owner },
+    });
   });
 
   it("does not know the margin on a lossy link or during overload", async () => {
@@ -107,6 +128,20 @@ describe("the model of availability", () => {
       expect(Math.min(counts.working, counts.failing)).toBeGreaterThan(counts.unknown);
     },
   );
+});
+
+it.each([
+  [{ running: named("123456") }],
+  [{ links: blocked("12", "34", "35") }],
+  [{ links: blocked("12", "13"), running: named("12345"), isSloppy: true }],
+  [{ running: named("12"), isSloppy: true }],
+])("the bounds of the whole ring are the least of its keys: %#", (more: Partial<Situation>) => {
+  const availability = settled(7, { virtualNodes: 3 }, more);
+  const ofKeys = allOf(
+    Array.from({ length: 2_000 }, (_, index) => availability.ofKey(asKey(`k${index}`)).bounds),
+  );
+  const { least, most, needed } = availability.boundsOf("ring");
+  expect([least, most, needed.toSorted()]).toEqual([ofKeys.least, ofKeys.most, ofKeys.needed.toSorted()]);
 });
 
 const needs = (running: string, isSloppy = false) =>
