@@ -20,7 +20,8 @@ import { type Context, isSeen, merged, noContext, partsOf } from "../replicas/co
 import type { MadeVersions } from "./made-versions.ts";
 
 interface Owed extends Acknowledged {
-  readonly dot: string;
+  readonly actor: string;
+  readonly counter: number;
   /** When the acknowledgement left its node. */
   readonly doneAt: TimeMs;
 }
@@ -45,20 +46,18 @@ const recentMax = 16;
 /** A client records its outcome within this time. */
 const recentMs = 12_000;
 
-/** A write is needless when a later one of its actor is certainly acknowledged. */
+/** A write is needless when a later one of its actor is certainly acknowledged. They are dropped in batches. */
 function withWrite(writes: readonly Owed[], write: Owed): Owed[] {
-  const isCertain = ({ doneAt }: Owed, place: number): boolean =>
-    place < writes.length - recentMax || doneAt < write.reply.at - recentMs;
-  const certain = merged([writes.filter(isCertain).map(({ dot }) => partsOf(dot))]);
-  const isNeeded = ({ dot }: Owed): boolean => {
-    const [actor, counter] = partsOf(dot);
-    return counter >= (certain.get(actor) ?? 0);
-  };
-  return [...writes.filter(isNeeded), write];
+  const isIdle = (writes.at(-1)?.doneAt ?? Infinity) < write.reply.at - recentMs;
+  if (writes.length < 2 * recentMax && !isIdle) return [...writes, write];
+  const certain = merged([
+    (isIdle ? writes : writes.slice(0, -recentMax)).map(({ actor, counter }) => [actor, counter] as const),
+  ]);
+  return [...writes.filter(({ actor, counter }) => counter >= (certain.get(actor) ?? 0)), write];
 }
 
-const misses = ({ request, seen }: Omit<Ended, "isStale">, { dot, doneAt }: Owed): boolean =>
-  doneAt < request.asked.at && !isSeen(dot, seen);
+const misses = ({ request, seen }: Omit<Ended, "isStale">, { actor, counter, doneAt }: Owed): boolean =>
+  counter > (seen.get(actor) ?? 0) && doneAt < request.asked.at;
 
 export class StaleReads implements Watcher {
   readonly #parts: Parts;
@@ -76,7 +75,10 @@ export class StaleReads implements Watcher {
     this.#promises = parts.journal.table();
     this.#pending = parts.journal.table();
     this.#ended = parts.journal.table();
-    made.onAcknowledged = (dot, write) => this.#acknowledged({ ...write, dot, doneAt: leftAt(write.reply) });
+    made.onAcknowledged = (dot, { asked, reply }) => {
+      const [actor, counter] = partsOf(dot);
+      this.#acknowledged({ asked, reply, actor, counter, doneAt: leftAt(reply) });
+    };
   }
 
   take(event: RecordedEvent): void {
@@ -135,7 +137,7 @@ export class StaleReads implements Watcher {
     const { requests, findings } = this.#parts;
     const missed = writes.findLast((write) => misses(read, write) && !requests.hasFailed(write.asked));
     if (missed !== undefined) findings.staleRead(read.request, read.reply, missed.asked);
-    return { ...read, isStale: missed !== undefined };
+    return { request: read.request, reply: read.reply, seen: read.seen, isStale: missed !== undefined };
   }
 
   /** A response may wait for a slow disk until its client has given up. */
