@@ -148,7 +148,12 @@ function describeChanged(changed: Settings, usual: Settings): string[] {
 }
 
 /** An operation, and a fault that is over within half a second or does not last, are not in force. They are named too. */
-function nameOf(start: PhaseStart, settings: readonly string[], addsFault: boolean): string {
+function nameOf(
+  start: PhaseStart,
+  settings: readonly string[],
+  addsFault: boolean,
+  isFirst: boolean,
+): string {
   const { labels } = start.broken;
   const faults =
     labels.length > namedMax
@@ -156,8 +161,10 @@ function nameOf(start: PhaseStart, settings: readonly string[], addsFault: boole
       : labels;
   const mode = start.isByHand ? [byHandWords] : [];
   const name = [...new Set([...faults, ...settings, ...mode])].join("; ") || "normal";
+  // The first phase is the baseline, and a moved leader is among the settings.
+  const namesOperation = !isFirst && !start.changes.some(({ kind }) => kind === "leader");
   const brief = start.changes.find(
-    ({ kind }) => kind === "operation" || (kind === "fault" && !addsFault),
+    ({ kind }) => (kind === "operation" && namesOperation) || (kind === "fault" && !addsFault),
   )?.title;
   return brief === undefined ? name : `${name} (after: ${brief})`;
 }
@@ -203,7 +210,7 @@ export function judgePhases(
       isAftermath && tally !== null && !hasGap ? recoveryAfter(tally, span.from, capacityOnceBegun) : null;
     const changed = differences(start.settings, usual.settings);
     const phase: JudgedPhase["phase"] = {
-      name: nameOf(start, describeChanged(changed, usual.settings), addsFault),
+      name: nameOf(start, describeChanged(changed, usual.settings), addsFault, index === 0),
       from: span.from,
       to: next === undefined ? null : span.to,
       startMs: span.from - all[0]!.span.from,

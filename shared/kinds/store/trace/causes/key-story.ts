@@ -89,9 +89,10 @@ class KeyStory {
 
   /** `asked` is the id of the write's request. */
   acknowledged(asked: number): Acknowledged | undefined {
-    const write = this.past.writes.values().find(({ request }) => request === asked);
     const request = this.#eventLog.event(asked)?.request;
-    const reply = request && eventsOfRequest(this.#eventLog, request).find(isReply);
+    const events = request === undefined ? [] : eventsOfRequest(this.#eventLog, request);
+    const [repeated, reply] = [repeatedDotIn(events), events.find(isReply)];
+    const write = this.past.writes.values().find((each) => each.request === asked || each.dot === repeated);
     return write && reply ? { write, reply } : undefined;
   }
 
@@ -107,6 +108,13 @@ class KeyStory {
     return new Map(rows.flatMap((row) => row.rows ?? row).map(({ events }) => [events[0]!, events[2]!]));
   }
 }
+
+/** The version of an earlier attempt, if the request of these events was recognised as its retry. */
+export const repeatedDotIn = (events: readonly RecordedEvent[]): string | undefined =>
+  detailOf(
+    events.find(({ name }) => name === "repeated"),
+    "repeated",
+  ).dot;
 
 const stories = memoise((_inquiry: Inquiry) => new Map<Key, KeyStory>());
 

@@ -6,14 +6,16 @@ import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
-import { endsProcess, holderOf } from "../../../../trace/keys/holdings.ts";
+import { endsProcess, holderOf, listingOf } from "../../../../trace/keys/holdings.ts";
 import { beginsStrong, isReply } from "../../../../trace/clients/requests.ts";
+import { assignmentOf } from "../../../../trace/keys/requests.ts";
 import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import { detailOf, isLab } from "../../../../events/typed.ts";
 import { outlineOf } from "../../../../trace/outline/outline.ts";
 import { flowOf } from "../flow.ts";
+import { isSeen, merged, partsOf } from "../replicas/contexts.ts";
 import { explainConflict } from "./explain-conflict.ts";
-import { keyStoryOf } from "./key-story.ts";
+import { keyStoryOf, repeatedDotIn } from "./key-story.ts";
 import { harmsBehind, harmsToEntry, isPowerCut, stillHoldingBack, tenuresOf } from "./lost-copy.ts";
 import { describeMisses, nounOf, storesOf } from "./write.ts";
 import { isExit } from "../../../../trace/faults/processes.ts";
@@ -26,7 +28,7 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
   const [flow, reply] = [began.request && flowOf(eventLog, began.request), events.find(isReply)];
   if (beginsStrong(began) && reply !== undefined)
     return { question, ...describeLostEntry(inquiry, began, reply, end) };
-  const { dot: own } = detailOf(storesOf(events)[0], "stored");
+  const { dot: own = repeatedDotIn(events) } = detailOf(storesOf(events)[0], "stored");
   if (!flow || reply === undefined || own === undefined)
     return {
       question,
@@ -40,6 +42,11 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
     return { question, answer, comparison, sentences: inquiry.inTime([...sentences, inquiry.tell(reply)]) };
   }
   const tenures = tenuresOf(eventLog, flow.key, dot).filter(({ gained }) => timeOrder(gained, end) < 0);
+  const isHeldToEnd = tenures.some(
+    ({ lost }) => !lost || (timeOrder(lost, end) >= 0 && listingOf(lost) !== null),
+  );
+  const replaced = isHeldToEnd ? null : describeLostHeir(inquiry, began, dot);
+  if (replaced !== null) return { question, ...replaced };
   const byNode = [...Map.groupBy(tenures, ({ node }) => node).values()];
   const firsts = byNode.map(([first]) => first!.gained);
   // Old recordings do not name the versions of a handover, but the node of the end had a copy in any case.
@@ -86,6 +93,28 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
 }
 
 type Reasons = Omit<Draft, "question">;
+
+/** Explains the loss of a write by that of the latest write that had replaced it. Null if no such write is lost. */
+function describeLostHeir(inquiry: Inquiry, began: RecordedEvent, dot: string): Reasons | null {
+  const { eventLog } = inquiry;
+  const later = outlineOf(eventLog).rows.filter(
+    ({ kind, subject, events }) => kind === "loss" && subject.key === began.key && events[1]! > began.id,
+  );
+  for (const { events } of later.sort((a, b) => b.events[1]! - a.events[1]!)) {
+    const [end, heir] = events.map((id) => eventLog.event(id));
+    const [stored] = heir?.request === undefined ? [] : storesOf(eventsOfRequest(eventLog, heir.request));
+    const { context = [] } = detailOf(stored, "stored");
+    if (!end || !heir || !stored || !isSeen(dot, merged([context.map(partsOf)]))) continue;
+    const { answer, sentences, ...rest } = explainLostWrite(inquiry, heir, end);
+    const words = `It was replaced by the ${nounOf(heir)} of ${assignmentOf(heir)}, which is lost too.`;
+    return {
+      ...(rest.comparison && { comparison: rest.comparison }),
+      answer: [claiming(words, is(stored, { has: { context } }), inOrder(began, stored)), ...answer],
+      sentences: inquiry.inTime([inquiry.tell(began), ...sentences]),
+    };
+  }
+  return null;
+}
 
 function describeLostEntry(
   inquiry: Inquiry,
@@ -147,6 +176,7 @@ function describeEnd(inquiry: Inquiry, acts: readonly RecordedEvent[]): Sentence
   const clauses = others.map((each) => {
     const node = holderOf(each);
     if (isLab(each, "kill") || isExit(each)) return `${node} went down and came back without it`;
+    if (each.name === "raft-recovery") return "a forced recovery continued from a replica that lacked it";
     if (each.name === "recovered" || each.name === "start") return `${node} restarted without it`;
     return inquiry.tell(each).words.replace(/^The /, "the ").replace(/\.$/, "");
   });

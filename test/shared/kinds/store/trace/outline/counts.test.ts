@@ -1,6 +1,9 @@
 /** The outline counts lost writes and stale reads as the checkers do, and says when it may have missed some. */
 import { expect, it } from "vitest";
 import type { RecordedEvent } from "../../../../../../shared/events/event.ts";
+import { explainRow } from "../../../../../../shared/explain/causes/rows.ts";
+import { Inquiry } from "../../../../../../shared/explain/explanation.ts";
+import { Causality } from "../../../../../../shared/trace/order/causality.ts";
 import { EventLog } from "../../../../../../shared/trace/event-log.ts";
 import { phaseTable } from "../../../../../../shared/trace/impact/phase-table.ts";
 import { outlineOf, phasesIn } from "../../../../../../shared/trace/outline/outline.ts";
@@ -25,6 +28,12 @@ const cellsOf = (events: readonly RecordedEvent[]) =>
   phaseTable(phasesIn(EventLog.of(events)))
     .rows.find(({ label }) => label === "stale reads")!
     .cells.map(({ text }) => text);
+
+const whyLost = (eventLog: EventLog) =>
+  explainRow(
+    new Inquiry(eventLog, new Causality(eventLog)),
+    outlineOf(eventLog).rows.find(({ kind }) => kind === "loss")!,
+  )!.answer;
 
 async function expectCounts(lab: DrivenLab, counts: { lost: number; stale: number }) {
   const { result } = await lab.call("check.run", {});
@@ -53,6 +62,9 @@ async function withWipedWrites(beforeWipe?: (lab: DrivenLab) => Promise<unknown>
 it("loses the writes that only a lost write had replaced, and each later read misses them", async () => {
   const lab = await withWipedWrites();
   expect(lostIn(lab.recorded())).toEqual(["a", "b", "c"]);
+  expect(whyLost(EventLog.of(lab.recorded()))).toMatch(
+    /^It was replaced by the write of k = c, which is lost too\. k = c was stored only on node-3.* wiped\.$/,
+  );
   await put(lab, "node-1", "newer");
   await lab.call("data.get", { node: "node-1", key: "k" });
   await expectCounts(lab, { lost: 3, stale: 1 });
@@ -113,6 +125,7 @@ it("begins a phase with a forced recovery, and lists each write that it loses at
   const soon = eventLog.all.filter(({ id }) => id <= recovery.id);
   expect(lostIn(soon)).toEqual(["a", "b"]);
   expect(lostIn(eventLog.all)).toEqual(["a", "b"]);
+  expect(whyLost(eventLog)).toContain("Then a forced recovery continued from a replica that lacked it.");
   const phase = phasesIn(EventLog.of(soon)).at(-1)!;
   expect([phase.name, phase.figures!.anomalies.loss]).toEqual([
     "A down; B paused (after: forced Raft recovery)",
