@@ -55,6 +55,8 @@ export function Waterfall({ event, said }: WaterfallProps) {
     (eventLog, found) => hasSettled(eventLog, event, found),
   );
   if (time === null || time.attempts.every(({ parts }) => parts.length === 0)) return null;
+  // One bar "other" would only repeat the sentence.
+  const isDivided = time.attempts.length > 1 || time.attempts[0]!.parts.some(({ kind }) => kind !== "other");
   return (
     <figure className={styles["waterfall"]} aria-label="Where the time went" data-part="waterfall">
       {said?.includes(time.summary) !== true && (
@@ -62,7 +64,7 @@ export function Waterfall({ event, said }: WaterfallProps) {
           <WholeNames text={time.summary} />
         </figcaption>
       )}
-      <Drawing time={time} />
+      {isDivided && <Drawing time={time} />}
     </figure>
   );
 }

@@ -8,9 +8,8 @@ import { claiming, type Sentence } from "../claims/sentence.ts";
 import { type Inquiry, is, say } from "../explanation.ts";
 import { largestParts, type Share } from "../waits/largest.ts";
 import { hopOfMessage } from "../waits/messages.ts";
-import { stepMs } from "../waits/paths.ts";
 import { clipped, msOf, type Path } from "../waits/spans.ts";
-import { isSimulated, isTimed, stallsAt } from "../waits/stalls.ts";
+import { isSimulated, isTimed, stallsAt, stepMs } from "../waits/stalls.ts";
 import { delayOf } from "../waits/words.ts";
 import { ruleClaims } from "./message-rules.ts";
 

@@ -10,7 +10,7 @@ import { eventsOfRequest } from "../../trace/search/subjects.ts";
 import { conditionAt } from "./links.ts";
 import { endAfter } from "./messages.ts";
 import { Cursor, type Path } from "./spans.ts";
-import { diskWaitOf, labDelaysAt, stallsAt, unrecorded } from "./stalls.ts";
+import { diskWaitsBefore, labDelaysAt, stallsAt, unrecorded } from "./stalls.ts";
 
 export interface ClientWait extends TimeSpan {
   readonly node: string;
@@ -41,9 +41,11 @@ export function replyTo(eventLog: EventLog, admitted: RecordedEvent): RecordedEv
 export function leadOf(eventLog: EventLog, { node, from, to, admitted }: ClientWait): Path {
   const end = admitted?.at ?? to;
   const cursor = new Cursor(from, end);
-  const stalls = stallsAt(eventLog, node, { from, to: end }, admitted && diskWaitOf(eventLog, admitted));
-  const known = [...(admitted === undefined ? endAfter(eventLog, node, from) : []), ...stalls];
   const { queuedMs = 0 } = detailOf(admitted, "request");
+  // While a real request waits in the queue, flushes do not hold it up.
+  const flushes = admitted && diskWaitsBefore(eventLog, admitted, queuedMs > 0 ? end : from);
+  const stalls = stallsAt(eventLog, node, { from, to: end }, flushes);
+  const known = [...(admitted === undefined ? endAfter(eventLog, node, from) : []), ...stalls];
   // In the simulator, a request that has left the queue may still wait for a flush.
   const diskMs = queuedMs > 0 ? (fieldOf(admitted, "waited")?.disk ?? 0) : 0;
   const silence = admitted === undefined ? ({ kind: "missing", node } as const) : undefined;

@@ -13,7 +13,15 @@ import { eventOf } from "../causes/acts.ts";
 import { ruleActingOn } from "../causes/message-rules.ts";
 import { conditionAt, latencyOf, linkFaultAt, linkFaultFor, settingsOf } from "./links.ts";
 import { Cursor, type Hop, type Reason, type Span } from "./spans.ts";
-import { diskWaitOf, handPeriodsAt, isSimulated, pausesOf, stallsAt, unrecorded } from "./stalls.ts";
+import {
+  diskWaitOf,
+  diskWaitsBefore,
+  handPeriodsAt,
+  isSimulated,
+  pausesOf,
+  stallsAt,
+  unrecorded,
+} from "./stalls.ts";
 
 /** From a send or a reply until it has left its node. */
 export function leave(eventLog: EventLog, cursor: Cursor, event: RecordedEvent): void {
@@ -63,7 +71,7 @@ export function hopOfMessage(
   const waitsInSender = !isSimulated(eventLog) || cursor.spans.some(({ kind }) => kind === "slow-motion");
   const known = [
     ...handPeriodsAt(eventLog, node, peer),
-    ...stallsAt(eventLog, peer, time, arrival && diskWaitOf(eventLog, arrival)),
+    ...stallsAt(eventLog, peer, time, arrival && diskWaitsBefore(eventLog, arrival, time.from)),
     ...(waitsInSender ? pausesOf(eventLog, node) : []),
     ...(arrival === undefined ? [node, peer].flatMap((each) => endAfter(eventLog, each, send.at, send)) : []),
   ];

@@ -10,7 +10,7 @@ import { blindSpot } from "../../trace/gaps.ts";
 import { type Inquiry, placeOf } from "../explanation.ts";
 import { endAfter, hopOfMessage } from "./messages.ts";
 import { clippedPath, divided, type Hop, type Path, type Reason } from "./spans.ts";
-import { handPeriodsAt, stallsAt, unrecorded } from "./stalls.ts";
+import { handPeriodsAt, stallsAt, stepMs, unrecorded } from "./stalls.ts";
 
 /** Something that a node waited for, such as the responses to a request. */
 export interface Wait {
@@ -45,9 +45,6 @@ export function hopAt(
   const spans = divided(time, known, unrecorded(eventLog, { kind: "disk", node }, rest));
   return { node, events: isOpen ? [from] : [from, end], spans };
 }
-
-/** A real node that can go on has made its next step after this time. */
-export const stepMs = 50;
 
 /** It begins with the wait's `lead`. */
 export function pathTo(inquiry: Inquiry, wait: Wait, end: RecordedEvent): Path {

@@ -17,8 +17,8 @@ import type { Inquiry } from "../explanation.ts";
 import { admissionOf, type ClientWait, leadOf, replyTo } from "./client.ts";
 import { endAfter } from "./messages.ts";
 import { contiguous } from "./paths.ts";
-import { clipped, clippedPath, Cursor, type Hop, type Path, spansOf } from "./spans.ts";
-import { isSimulated, labDelaysAt, stallsAt, unrecorded } from "./stalls.ts";
+import { clipped, clippedPath, Cursor, type Hop, type Path, type Span, spansOf } from "./spans.ts";
+import { isSimulated, isTimed, labDelaysAt, stallsAt, stepMs, unrecorded } from "./stalls.ts";
 import type { AttemptTime, RequestTime, TimePart } from "./types.ts";
 import { labelOf, summaryOf } from "./words.ts";
 
@@ -125,7 +125,7 @@ function traced(
   attempt: Attempt,
 ): { path: Path; note: string | undefined } {
   const [{ eventLog }, { node, from, to, admitted, error }] = [inquiry, attempt];
-  const lead = leadOf(eventLog, attempt);
+  const lead = leadOf(eventLog, attempt).map((hop) => withTransit(eventLog, hop));
   const { path, note } = admitted === undefined ? { path: lead } : tracer.pathOf(inquiry, admitted, lead, to);
   // Only a response that came too late is followed beyond the end. What has not happened yet is left out.
   const shown = clippedPath(
@@ -141,10 +141,24 @@ function traced(
     ...stallsAt(eventLog, node, { from: cursor.at, to }),
   ];
   cursor.fill(to, known, unrecorded(eventLog, { kind: "link", node }));
+  const back = { node, events: [reply ?? admitted ?? []].flat(), spans: cursor.spans };
   return {
-    path: [...shown, { node, events: [reply ?? admitted ?? []].flat(), spans: cursor.spans }],
+    path: [
+      ...shown.map((hop) => withTransit(eventLog, hop, ({ send }) => send !== undefined)),
+      withTransit(eventLog, back),
+    ],
     note: error === undefined || error === "timed_out" ? error && note : describeRefusal(error),
   };
+}
+
+/**
+ * Real nodes record when a message left and when it arrived, and nothing about a link at rest. A short time in between
+ * is shown as that link. A longer one has some other reason.
+ */
+function withTransit(eventLog: EventLog, hop: Hop, travels: (span: Span) => boolean = () => true): Hop {
+  if (isSimulated(eventLog) || !isTimed(eventLog)) return hop;
+  const isTransit = (span: Span) => span.kind === "other" && span.to - span.from <= stepMs && travels(span);
+  return { ...hop, spans: hop.spans.map((span) => (isTransit(span) ? { ...span, kind: "link" } : span)) };
 }
 
 const loadsIn = lastingList((event) => isLab(event, "load"));

@@ -13,6 +13,9 @@ import { lateSpansOf } from "../../trace/standstills.ts";
 import { diskFaultAt, eventOf } from "../causes/acts.ts";
 import { clipped, epsilonMs, type Reason, type Span } from "./spans.ts";
 
+/** A real node that can go on has made its next step after this time. */
+export const stepMs = 50;
+
 const additionsIn = lastingList((event) => isLab(event, "node-added"));
 const modesIn = lastingList((event) => isLab(event, "hand-mode"));
 const standstillsIn = lastingList((event) => isLab(event, "stood-still"));
@@ -94,6 +97,28 @@ function diskWaitsAt(eventLog: EventLog, node: string, { from, to }: TimeSpan): 
   const steps = eventLog.span(node as NodeId, lane[start - 1]?.at ?? from, lane[end]?.at ?? to);
   const waits = lane.slice(...steps).flatMap((event) => diskWaitOf(eventLog, event));
   return joined(waits.sort((a, b) => a.from - b.from));
+}
+
+/**
+ * The flushes for which an input has waited from `from` until its `arrival`. That event has only the last of them, and on
+ * a busy machine not even that: a real node accepts one connection between two flushes that block it. So every flush of
+ * a slow disk counts, if the node made no step for as long as one takes.
+ */
+export function diskWaitsBefore(eventLog: EventLog, arrival: RecordedEvent, from: number): Span[] {
+  const [{ node, at: to }, own] = [arrival, diskWaitOf(eventLog, arrival)];
+  if (isSimulated(eventLog)) return own;
+  const [start, end] = eventLog.span(node, from, to);
+  const steps = eventLog.lane(node).slice(Math.max(0, start - 1), end);
+  const silences = steps.slice(1).map(({ at }, index) => ({ from: steps[index]!.at, to: at }));
+  // Any step of a turn may have recorded its flush.
+  const flushes = diskWaitsAt(eventLog, node, { from: (steps[0]?.at ?? from) - stepMs, to });
+  const blocking = flushes.flatMap((flush) => {
+    const { slow = Infinity } = detailOf(flush.fault, "disk");
+    return silences.flatMap((each) =>
+      each.to - each.from < slow ? [] : clipped([flush], each.from, each.to),
+    );
+  });
+  return joined([...own, ...blocking].sort((a, b) => a.from - b.from));
 }
 
 function joined(sorted: readonly Span[]): Span[] {
