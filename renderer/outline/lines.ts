@@ -32,7 +32,7 @@ interface RowLine extends Placed {
   readonly isOpen: boolean | undefined;
 }
 
-/** Stands for the earlier rows of a long list. */
+/** Stands for the rows of a long list that are left out before the next line. */
 interface EarlierLine extends Placed {
   readonly earlier: number;
 }
@@ -49,7 +49,7 @@ export function findRow(rows: readonly OutlineRow[], id: string): OutlineRow | u
   return outer === undefined || outer.id === id ? outer : findRow(outer.rows!, id);
 }
 
-/** The chosen row stays, however many come after it. */
+/** The chosen row stays, however many come after it. Each gap in a list has a line. */
 export function linesOf(
   all: readonly OutlineRow[],
   { filter, opened, pages }: Unfolding,
@@ -57,11 +57,7 @@ export function linesOf(
 ): Line[] {
   const hasChosen = (row: OutlineRow) => chosen !== null && holds(row, ({ id }) => id === chosen);
   const list = (rows: readonly OutlineRow[], parent: string | null, level: number): Line[] => {
-    const id = `before ${parent}`;
-    const passing = rows.filter((row) => holds(row, filters[filter]));
-    const first = passing.length - (pages.get(id) ?? 1) * pageRows;
-    const shown = passing.filter((row, index) => index >= first || hasChosen(row));
-    const lines = shown.flatMap((row): Line[] => {
+    const linesOfRow = (row: OutlineRow): Line[] => {
       const isRequest = row.kind === "request";
       const inner = isRequest && filter !== "all" ? [] : (row.rows ?? []);
       const isOpen =
@@ -69,9 +65,17 @@ export function linesOf(
           ? undefined
           : (opened.get(row.id) ?? (isRequest || filter !== "all" || inner.some(hasChosen)));
       return [{ id: row.id, parent, level, row, isOpen }, ...(isOpen ? list(inner, row.id, level + 1) : [])];
-    });
-    const earlier = passing.length - shown.length;
-    return earlier === 0 ? lines : [{ id, parent, level, earlier }, ...lines];
+    };
+    /** The last rows of `some`: `rowsMin`, and a page more for each time that the line `id` was pressed. */
+    const endOf = (some: readonly OutlineRow[], id: string, rowsMin: number): Line[] => {
+      const earlier = Math.max(0, some.length - rowsMin - ((pages.get(id) ?? 1) - 1) * pageRows);
+      const place = some.slice(0, earlier).findIndex(hasChosen);
+      const before = place === -1 ? [] : endOf(some.slice(0, place + 1), `above ${some[place]!.id}`, 1);
+      const gap = earlier - place - 1 === 0 ? [] : [{ id, parent, level, earlier: earlier - place - 1 }];
+      return [...before, ...gap, ...some.slice(earlier).flatMap(linesOfRow)];
+    };
+    const passing = rows.filter((row) => holds(row, filters[filter]));
+    return endOf(passing, `before ${parent}`, pageRows);
   };
   return list(all, null, 1);
 }

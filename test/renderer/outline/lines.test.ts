@@ -38,6 +38,10 @@ it("a filter finds rows inside others", () => {
 it("a long list counts the rows that it leaves out, and keeps the chosen one", () => {
   const many = Array.from({ length: pageRows + 50 }, (_, index) => row(`r${index}`));
   expect(shown(many).slice(0, 2)).toEqual([50, "r50"]);
-  expect(shown(many, {}, "r7").slice(0, 3)).toEqual([49, "r7", "r50"]);
+  expect(shown(many, {}, "r7").slice(0, 4)).toEqual([7, "r7", 42, "r50"]);
+  expect(shown(many, {}, "r0").slice(0, 3)).toEqual(["r0", 49, "r50"]);
+  expect(shown(many, {}, "r49").slice(0, 3)).toEqual([49, "r49", "r50"]);
+  const above = { pages: new Map([["above r2", 2]]) };
+  expect(shown(many, above, "r2").slice(0, 5)).toEqual(["r0", "r1", "r2", 47, "r50"]);
   expect(shown(many, { pages: new Map([["before null", 2]]) })).toHaveLength(many.length);
 });
