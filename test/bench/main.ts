@@ -12,6 +12,7 @@ import { largeValues, smallKeys } from "./data/data.ts";
 import { explore } from "./explore.ts";
 import { exploreBesideSpin } from "./explore-spin.ts";
 import { faults } from "./faults.ts";
+import { fidelity } from "./fidelity.ts";
 import { handContinue } from "./hand-continue.ts";
 import { hotIdempotent, hotSiblings } from "./hot-key.ts";
 import { huntAlgorithm, huntPublished } from "./hunt.ts";
@@ -103,6 +104,7 @@ const benches: Record<string, () => Promise<void>> = {
   "check-porcupine": checkPorcupine,
   "check-public": checkPublic,
   "sim-5": simulateFive,
+  fidelity,
   "hand-continue": handContinue,
   "hunt-algorithm": huntAlgorithm,
   explore,
