@@ -13,6 +13,7 @@
  * and when its power is cut, everything not yet flushed is taken back.
  */
 import { closeSync, fdatasync, fdatasyncSync, openSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import type Database from "better-sqlite3";
 import type { FaultyDisk } from "./disk/faulty-disk.ts";
@@ -30,6 +31,11 @@ const flushFile = promisify(fdatasync);
 const flushesChecked = 10;
 /** The way to another thread and back takes about 70 µs, which matters only beside a shorter flush than this. */
 const quickFlushMs = 1;
+
+async function flushLate(file: number, delayMs: number): Promise<void> {
+  await sleep(delayMs);
+  await flushFile(file);
+}
 
 export class NodeSql {
   readonly database: Database.Database;
@@ -113,14 +119,14 @@ export class NodeSql {
    */
   async flush(isIdle = false): Promise<void> {
     const { name } = this.database;
-    const isBlocking = isIdle && this.#flushMs < quickFlushMs;
+    const delayMs = this.#disk.gateAsyncFlush(name);
+    const isBlocking = isIdle && delayMs === 0 && this.#flushMs < quickFlushMs;
     const reached = isBlocking ? undefined : this.#powerCut.reached;
-    this.#disk.gate("sync", name);
     this.#log ??= openSync(`${name}-wal`, "r+");
     const began = performance.now();
     try {
       if (isBlocking) fdatasyncSync(this.#log);
-      else await (this.#flushing = flushFile(this.#log));
+      else await (this.#flushing = delayMs > 0 ? flushLate(this.#log, delayMs) : flushFile(this.#log));
     } finally {
       this.#flushing = null;
     }

@@ -70,7 +70,7 @@ export function DiskDialog() {
       {form.kind === "slow" && (
         <InputField
           label="Added latency, ms"
-          hint={hasFiles ? "Each write and each flush." : "Each flush."}
+          hint="Each flush."
           inputMode="numeric"
           value={form.ms}
           onValue={(ms) => set({ ms })}

@@ -39,7 +39,7 @@ const lastingDiskFaults = [
   }),
   /** Writes that need space fail with ENOSPC. */
   z.object({ kind: z.literal("full") }),
-  /** Each write and each flush takes this much longer. */
+  /** Each flush takes this much longer. */
   z.object({ kind: z.literal("slow"), ms: duration.refine((ms) => ms <= 60_000, "must be at most 1m") }),
 ] as const;
 const lastingDiskFaultSchema = z.discriminatedUnion("kind", lastingDiskFaults);

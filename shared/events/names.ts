@@ -278,7 +278,7 @@ export const nodeEvents = {
 export type NodeEventDetails = WrittenDetails<typeof nodeEvents>;
 
 const diskFault = {
-  /** Additional time for each write and flush, in milliseconds. */
+  /** Additional time for each flush, in milliseconds. */
   slow: optional(number),
   full: optional(boolean),
   /** The next crash loses what was not flushed. */

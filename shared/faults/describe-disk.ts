@@ -54,7 +54,7 @@ export function describeDiskFailure({
   return nth === 1 ? `the next ${what} fails` : `the ${ordinal(nth)} ${what} fails`;
 }
 
-export const describeSlowDisk = (ms: number): string => `each write and flush takes ${ms} ms longer`;
+export const describeSlowDisk = (ms: number): string => `each flush takes ${ms} ms longer`;
 
 /** Describes the faults in an event "disk" of the lab, one text for each. */
 export function describeDiskFaults(

@@ -75,6 +75,8 @@ interface Start {
 export class SimulatedDisk {
   /** Duration of each flush; null means 100 to 200 µs. */
   slowUs: number | null = null;
+  /** A node whose log is in files flushes its clock, and then the log. Only a slow disk makes that count. */
+  flushesPerCommit = 1;
   /** True when commits fail because the disk is full. */
   isFull = false;
   /** Which of those two faults end with the process. */
@@ -109,10 +111,10 @@ export class SimulatedDisk {
     return this.#content.tables;
   }
 
-  /** Duration of the next flush. */
+  /** Duration of the next commit's flushes. */
   flushUs(): number {
     const usual = flushUsMin + Math.floor(this.#random() * flushUsSpread);
-    return this.slowUs ?? usual;
+    return this.slowUs === null ? usual : this.flushesPerCommit * this.slowUs;
   }
 
   /** Returns a number for a new life that is higher than all earlier ones. */

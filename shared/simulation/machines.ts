@@ -251,6 +251,7 @@ export class Machines implements HostOwner {
     const { clocks, gossip, storage } = this.#options.cluster;
     const { recovery = storageDefaults.recovery, sync = storageDefaults.sync } = storage ?? {};
     disk.isSynced = sync !== "off";
+    disk.flushesPerCommit = storage?.log === "file" ? 2 : 1;
     const hasPeers = gossip && this.#machines.size > 1;
     const found = disk.restore(clocks === "durable", { mode: recovery, hasPeers });
     if (typeof found === "string") {

@@ -3,6 +3,9 @@
  *
  * Operations are counted in three kinds, so that "the 7th write from now" has a clear meaning: "write" changes bytes or
  * makes a name, "sync" flushes, and "rename" moves or removes a name.
+ *
+ * A slow disk delays only flushes, as in the simulator. A write goes to the operating system's cache, however slow the
+ * device is. Delaying it too would charge a node for the trace that its lab makes it write in every turn.
  */
 import { isDeepStrictEqual } from "node:util";
 import type { LastingDiskFault, LiveDiskFault } from "../../../shared/contract/storage.ts";
@@ -34,6 +37,11 @@ export class FaultPlan {
     return this.#armed.some(({ fault }) => fault.kind === "full");
   }
 
+  /** By how much each flush is delayed. */
+  get slowMs(): number {
+    return this.#slowMs;
+  }
+
   arm(fault: Exclude<LiveDiskFault, { kind: "power-cut" }>): void {
     if (fault.kind !== "heal") this.#armed.push({ fault, left: fault.kind === "fail" ? fault.nth : 1 });
     else if (fault.only === undefined) this.#armed = [];
@@ -49,7 +57,7 @@ export class FaultPlan {
       fault.kind === "fail" ? [sentence(fault, left)] : [],
     );
     if (this.isFull) lines.push("The disk is full.");
-    if (this.#slowMs > 0) lines.push(`Each write and each flush takes ${this.#slowMs} ms longer.`);
+    if (this.#slowMs > 0) lines.push(`Each flush takes ${this.#slowMs} ms longer.`);
     if (this.isCut) lines.push("The power is gone.");
     return lines;
   }
@@ -61,11 +69,16 @@ export class FaultPlan {
     this.#hasFailures = this.#armed.some(({ fault }) => fault.kind === "fail");
   }
 
-  /** Counts the operation and delays it if necessary. Returns the error with which it must fail, or null. */
+  /** Like `count`, but a slow flush blocks the thread first. */
   next(operation: DiskOperation, path: string): Error | null {
+    if (this.#slowMs > 0 && operation === "sync" && !this.isCut) Atomics.wait(never, 0, 0, this.#slowMs);
+    return this.count(operation, path);
+  }
+
+  /** Counts the operation. Returns the error with which it must fail, or null. */
+  count(operation: DiskOperation, path: string): Error | null {
     this.assertPower(path);
     this.counts[operation] += 1;
-    if (this.#slowMs > 0 && operation !== "rename") Atomics.wait(never, 0, 0, this.#slowMs);
     if (!this.#hasFailures) return null;
     let isHit = false;
     for (const armed of this.#armed) {

@@ -74,6 +74,14 @@ export class FaultyDisk implements Disk {
     this.#disk.gate(operation, path);
   }
 
+  /** Like `gate`, for a flush that leaves the thread free. Returns the milliseconds by which the caller must delay it. */
+  gateAsyncFlush(path: string): number {
+    const error = this.#plan.count("sync", path);
+    if (error !== null) throw error;
+    this.#disk.gate("sync", path);
+    return this.#plan.slowMs;
+  }
+
   open(path: string, how: "read" | "write" | "create"): DiskFile {
     if (how === "create") this.#plan.strike("write", path);
     else this.#plan.assertPower(path);

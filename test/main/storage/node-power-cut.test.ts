@@ -81,6 +81,22 @@ describe("when the power goes", () => {
     expect(restored).toMatchObject({ logIndex: 2, clock: { [node]: 2 } });
   });
 
+  it("a commit that waits for a slow disk has left the thread free, and is not durable yet", async () => {
+    const disk = new FaultyDisk(new RealDisk());
+    const store = new NodeStore(storeOptions(dir, { disk }));
+    disk.arm({ kind: "slow", ms: 30 });
+    using wait = vi.spyOn(Atomics, "wait");
+    const began = performance.now();
+    await store.commitAsync(batch(1), true);
+    expect(performance.now() - began).toBeGreaterThanOrEqual(28);
+    const flushing = store.commitAsync(batch(2), true);
+    expect(wait).not.toHaveBeenCalled();
+    expect(store.log.durable).toBe(1);
+    expect(restoredOf(openStore({ dataDir: afterPowerCut(disk) })).logIndex).toBe(1);
+    await flushing;
+    store.close();
+  });
+
   it("what was committed aside stays from the moment its promise is kept, and later commits go", async () => {
     const disk = new FaultyDisk(new RealDisk());
     const store = new NodeStore(storeOptions(dir, { disk }));

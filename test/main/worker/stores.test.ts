@@ -97,7 +97,7 @@ describe("what a node tells of its storage", () => {
       kinds: { log: "file", snapshots: "file", clocks: "file", sync: "commit", recovery: "rebuild" },
       snapshots: [{ problem: null }],
       clock: { file: "clocks/node-1.clock.json" },
-      faults: ["Each write and each flush takes 1 ms longer."],
+      faults: ["Each flush takes 1 ms longer."],
     });
     const log = body["log"] as { last: number; durable: number; segments: { file: string }[] };
     expect(log.durable).toBe(log.last);

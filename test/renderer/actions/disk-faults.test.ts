@@ -41,7 +41,7 @@ describe("faults of a disk", () => {
       "the 3rd flush fails",
       "every flush fails",
       "every write from the 22nd on fails",
-      "each write and flush takes 20 ms longer",
+      "each flush takes 20 ms longer",
     ]);
     expect(describeDiskFaults({ node: "node-1", full: true, rot: 2 })).toEqual([
       "the disk is full",
@@ -93,9 +93,9 @@ describe("faults of a disk", () => {
     ];
     const at = (id: number | null) =>
       Object.fromEntries(diskFaultsOf(standingFaults(EventLog.of(events), id === null ? null : 1_000 + id)));
-    expect(at(2)).toEqual({ "node-1": ["the disk is full", "each write and flush takes 20 ms longer"] });
+    expect(at(2)).toEqual({ "node-1": ["the disk is full", "each flush takes 20 ms longer"] });
     expect(at(4)).toEqual({
-      "node-1": ["each write and flush takes 20 ms longer", "the disk is full"],
+      "node-1": ["each flush takes 20 ms longer", "the disk is full"],
       "node-2": ["every flush fails"],
     });
     expect(at(5)).toEqual({ "node-2": ["every flush fails"] });

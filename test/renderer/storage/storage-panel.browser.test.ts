@@ -154,7 +154,7 @@ it("is told of a recording as far as it was recorded", async () => {
   await open("recorded");
   await page.getByRole("radio", { name: "node-2" }).click();
   await page.getByText("The files were not recorded").waitFor();
-  await page.getByText("In force at this moment: each write and flush takes 200 ms longer.").waitFor();
+  await page.getByText("In force at this moment: each flush takes 200 ms longer.").waitFor();
   await button(/The lab broke the disk of node-2/).click();
   const selection = () => page.evaluate(() => (window as unknown as HarnessWindow).lab.getState().selection);
   await expect.poll(selection).toMatchObject({ kind: "event" });

@@ -201,7 +201,7 @@ describe("a node's storage in the window", () => {
     await page.getByPlaceholder("Type a command").fill("slow node-3 disk");
     await page.getByRole("option", { name: "Slow node-3’s disk by 200 ms", selected: true }).waitFor();
     await page.keyboard.press("Enter");
-    const words = /each write and flush takes 200 ms longer/;
+    const words = /each flush takes 200 ms longer/;
     const inCluster = panel("cluster").getByRole("button", { name: words });
     await real.openView("cluster");
     await real.enlarge("cluster");

@@ -287,6 +287,16 @@ describe("a slow disk", () => {
     const get = lab.call("A", { op: "get", key: "k" });
     expect(lab.until(() => lab.answers.has(get.id))).toBeLessThan(10);
   });
+
+  it.each([
+    ["sqlite", 50],
+    ["file", 100],
+  ] as const)("with the log %s, costs a commit %i ms, as on a real node", (log, ms) => {
+    const lab = cluster({ storage: { log } });
+    lab.act(disk("A", { slow: 50 }));
+    const { id } = lab.call("A", { op: "put", key: "k", value: "v" });
+    expect(Math.round(lab.until(() => lab.answers.has(id)) / 10) * 10).toBe(ms);
+  });
 });
 
 describe("an older disk", () => {

@@ -208,7 +208,7 @@ describe("a cluster whose disks are broken on purpose", () => {
     const faults = async () => (await lab.call("node.storage", { node: "node-2" })).faults;
     expect(await faults()).toHaveLength(2);
     expect(await lab.call("undo", {})).toMatchObject({ undone: "Heal the disk of node-2" });
-    expect(await faults()).toEqual(["Each write and each flush takes 30 ms longer."]);
+    expect(await faults()).toEqual(["Each flush takes 30 ms longer."]);
     await lab.call("node.restart", { node: "node-2" });
     expect((await lab.state()).undo).not.toBe("Heal the disk of node-2");
     await lab.untilAlive(three);

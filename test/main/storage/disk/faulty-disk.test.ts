@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as fc from "fast-check";
-import { beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it, vi } from "vitest";
 import type { Disk } from "../../../../main/storage/disk/disk.ts";
 import { FaultyDisk } from "../../../../main/storage/disk/faulty-disk.ts";
 import { MemoryDisk } from "./memory-disk.ts";
@@ -106,15 +106,19 @@ describe("a fault", () => {
     expect(codeOf(() => file.truncate(0))).toBe("done");
   });
 
-  it("makes each write and each flush wait", () => {
+  it("makes each flush wait, and no write", () => {
     const file = disk.open("/d/f", "create");
     disk.arm({ kind: "slow", ms: 20 });
-    expect(disk.faults()).toEqual(["Each write and each flush takes 20 ms longer."]);
-    const began = performance.now();
+    expect(disk.faults()).toEqual(["Each flush takes 20 ms longer."]);
+    using wait = vi.spyOn(Atomics, "wait");
     file.write(bytes("1"), 0);
-    file.sync();
     disk.gate("write", "/d/node.db");
-    expect(performance.now() - began).toBeGreaterThanOrEqual(59);
+    expect(disk.gateAsyncFlush("/d/node.db")).toBe(20);
+    expect(wait).not.toHaveBeenCalled();
+    const began = performance.now();
+    file.sync();
+    disk.gate("sync", "/d/node.db");
+    expect(performance.now() - began).toBeGreaterThanOrEqual(39);
   });
 
   it("counts as a person does", () => {
