@@ -138,7 +138,7 @@ function traced(
   const known = [
     // Once the response has left, nothing at the node can delay it.
     ...(reply ? labDelaysAt(eventLog, node, { from: leftAt(reply), to }) : endAfter(eventLog, node, from)),
-    ...stallsAt(eventLog, node, { from: cursor.at, to }),
+    ...clipped(stallsAt(eventLog, node, { from: cursor.at, to }), -Infinity, reply ? leftAt(reply) : to),
   ];
   cursor.fill(to, known, unrecorded(eventLog, { kind: "link", node }));
   const back = { node, events: [reply ?? admitted ?? []].flat(), spans: cursor.spans };
