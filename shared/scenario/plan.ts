@@ -11,10 +11,9 @@ import { createRandom } from "../random.ts";
 import type { Plan, Scenario } from "./schema.ts";
 import { clientOf, dialectOf } from "../kinds/dialects.ts";
 import { type Draw, drawFrom } from "../draw.ts";
-import { plannedLoad } from "./workload/planned-load.ts";
+import { changesMembers } from "./workload/members.ts";
+import { isSticky, plannedLoad } from "./workload/planned-load.ts";
 import { stormOf } from "./plan/storm.ts";
-
-const nothing: Plan = { faults: [], operations: [] };
 
 /**
  * Returns the same plan for the same scenario and seed (0 to 2^53 - 1). If the scenario contains a plan, only that
@@ -24,11 +23,13 @@ export function planOf(scenario: Scenario, seed: number): Plan {
   const { planned, storm, load } = scenario;
   if (planned !== undefined) return planned;
   const { stormSeed, loadSeed } = seedsOf(seed);
+  const faults = storm ? faultsOf(scenario, drawFrom(stormSeed)) : [];
   return {
-    ...nothing,
-    ...(load && { operations: operationsOf(scenario, drawFrom(loadSeed)) }),
+    faults,
+    operations: load ? operationsOf(scenario, drawFrom(loadSeed)) : [],
     ...(load?.client && { client: policyOf(load.client) }),
-    ...(storm && { faults: faultsOf(scenario, drawFrom(stormSeed)), until: storm.for }),
+    ...(load && !isSticky(load) && changesMembers(scenario, faults) && { followsMembers: true }),
+    ...(storm && { until: storm.for }),
     ...(storm?.restarts === false && { restarts: false }),
   };
 }

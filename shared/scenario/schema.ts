@@ -180,6 +180,10 @@ const plannedSchema = z.strictObject({
     .describe(
       "The timeout and retries of the puts, gets and deletes among the operations, as in `load.client`.",
     ),
+  followsMembers: z
+    .boolean()
+    .optional()
+    .describe("True: added nodes share the operations of the load, and removed nodes get none."),
   loads: z
     .array(
       z.strictObject({

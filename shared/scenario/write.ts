@@ -114,6 +114,7 @@ function plannedSource({
   faults,
   operations,
   client,
+  followsMembers,
   loads,
   until,
   restarts,
@@ -121,6 +122,7 @@ function plannedSource({
 }: NonNullable<Scenario["planned"]>): Fields {
   return given({
     client: clientSource(client),
+    followsMembers,
     loads: loads?.map((load) => timed({ ...load, client: clientSource(load.client) })),
     faults: isEmpty(faults)
       ? undefined

@@ -8,6 +8,7 @@ import { formatDuration } from "../../text/settings/phrases.ts";
 import type { DataRequest, FaultAction, NodeView, RunOutput } from "../run.types.ts";
 import type { Action, DataAction, KindAction } from "../schema.ts";
 import { labActions } from "../schema/actions.ts";
+import type { Route } from "../workload/members.ts";
 import { Calls, type Wanted } from "./calls.ts";
 import type { ClusterWatch } from "./cluster.ts";
 import type { Caller, Done, KindActs, Performer } from "./kind-watch.ts";
@@ -48,6 +49,7 @@ export class Acts implements Performer {
   readonly #flaps = new Set<() => void>();
   #lastId = 0;
   #origin: Wanted["origin"];
+  #route: Route | undefined;
 
   constructor(options: ActsOptions) {
     this.#options = options;
@@ -73,9 +75,17 @@ export class Acts implements Performer {
     this.#origin = outer;
   }
 
+  /** The requests that `act` makes take this route. */
+  routed(route: Route | undefined, act: () => void): void {
+    const outer = this.#route;
+    this.#route = route;
+    act();
+    this.#route = outer;
+  }
+
   continuation(): (act: () => void) => void {
-    const origin = this.#origin;
-    return (act) => this.from(origin, act);
+    const [origin, route] = [this.#origin, this.#route];
+    return (act) => this.from(origin, () => this.routed(route, act));
   }
 
   perform(action: Action, done: Done, client?: string): void {
@@ -110,7 +120,8 @@ export class Acts implements Performer {
     returned: Wanted["returned"],
     make: Wanted["make"],
   ): void {
-    this.calls.ask({ client, node, as: as ?? null, origin: this.#origin, make, returned }, this.timers.now);
+    const [origin, route] = [this.#origin, this.#route];
+    this.calls.ask({ client, node, route, as: as ?? null, origin, make, returned }, this.timers.now);
   }
 
   attempt(action: DataAction, client: string, attempt: DataRequest["attempt"], done: Done): void {

@@ -3,12 +3,15 @@
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { CallAnswer, CallRecord, ClientCall } from "../run.types.ts";
+import type { Route } from "../workload/members.ts";
 import { lowerBound } from "../../trace/event-log.ts";
 
 /** A request that a client must make. */
 export interface Wanted {
   readonly client: string;
   readonly node: NodeId;
+  /** May choose another node when the request's turn has come. */
+  readonly route?: Route | undefined;
   readonly as: string | null;
   readonly origin?: CallRecord["origin"];
   /**
@@ -121,12 +124,12 @@ export class Calls {
   }
 
   #invoke(
-    { client, node, as, origin, returned }: Wanted,
+    { client, node, route, as, origin, returned }: Wanted,
     { request, basis, answered }: Made,
     now: TimeMs,
   ): void {
     const id = this.#records.length + 1;
-    const call: ClientCall = { id, client, node, request };
+    const call: ClientCall = { id, client, node: route?.(node) ?? node, request };
     this.#position += 1;
     this.#records.push({
       call,

@@ -29,6 +29,7 @@ const statusAfter: Readonly<Record<string, NodeStatus>> = {
 };
 
 export class ClusterWatch {
+  readonly firstMembers: readonly NodeId[];
   /** Every node that ever existed, in the order in which they were added. */
   readonly everyNode = new Set<NodeId>();
   /** The nodes that the run has started again. */
@@ -39,6 +40,8 @@ export class ClusterWatch {
   readonly #status = new Map<NodeId, NodeStatus>();
   /** The nodes that the scenario has ended, or whose disks it has broken, since their last start. */
   readonly #mayBeDown = new Set<NodeId>();
+  /** The nodes that were added, until their first start. */
+  readonly #unstarted = new Set<NodeId>();
   readonly #zones: Map<string, string>;
   #isChanged = true;
 
@@ -46,6 +49,7 @@ export class ClusterWatch {
   constructor({ nodes, zones }: Pick<Scenario["cluster"], "nodes" | "zones">, kind: KindWatch) {
     this.#zones = firstZones(zones, nodes);
     this.kind = kind;
+    this.firstMembers = nodes;
     for (const node of nodes) this.#become(node, "running");
   }
 
@@ -64,6 +68,11 @@ export class ClusterWatch {
   /** Whatever their status. */
   get members(): NodeId[] {
     return [...this.#status.keys()];
+  }
+
+  /** The members that clients can know of: all but the new ones that are still starting. */
+  get startedMembers(): NodeId[] {
+    return this.members.filter((node) => !this.#unstarted.has(node));
   }
 
   /** All nodes but those that are down on purpose. */
@@ -131,6 +140,8 @@ export class ClusterWatch {
 
   /** Null removes the node from the cluster. */
   #become(node: NodeId, status: NodeStatus | null): void {
+    if (status === "running") this.#unstarted.delete(node);
+    else if (!this.#status.has(node)) this.#unstarted.add(node);
     if (status === null) this.#status.delete(node);
     else {
       this.everyNode.add(node);

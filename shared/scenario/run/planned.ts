@@ -11,6 +11,7 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Action, Plan } from "../schema.ts";
 import { describeAction } from "../describe.ts";
 import type { PlannedLoad } from "../planned-loads.ts";
+import { memberFor, type Route } from "../workload/members.ts";
 import type { RetryingLoad } from "../workload/retrying-load.ts";
 import type { Acts } from "./acts.ts";
 import type { AwaitedFault } from "./awaited-fault.ts";
@@ -147,9 +148,16 @@ export class Planned {
       this.#operation += 1;
       const { do: action, client } = next;
       const done = (error?: string) => this.#leftOut(action, error);
-      if (retrying === undefined) acts.perform(action, done, client);
-      else retrying.perform(next, done);
+      const route = this.#routeOf(next);
+      if (retrying === undefined) acts.routed(route, () => acts.perform(action, done, client));
+      else retrying.perform(next, route, done);
     }
+  }
+
+  #routeOf({ at, once }: Plan["operations"][number]): Route | undefined {
+    const { plan, cluster } = this.#options;
+    if (plan.followsMembers !== true || once === true) return undefined;
+    return (planned) => memberFor(planned, at, cluster.firstMembers, cluster.startedMembers);
   }
 
   #perform(action: Action): void {

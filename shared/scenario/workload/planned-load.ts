@@ -25,6 +25,10 @@ interface Drawn {
 /** Turns a drawn operation into actions, for a kind whose load has options of its own. */
 export type LoadWriter = (drawn: Drawn) => void;
 
+/** Whether each client keeps its node, also if the members change. */
+export const isSticky = ({ stick, workload }: NonNullable<Scenario["load"]>): boolean =>
+  stick || workload !== undefined;
+
 /** The operations in the order of their times, except for retries. */
 export function plannedLoad(
   scenario: Scenario,
@@ -32,13 +36,13 @@ export function plannedLoad(
   kind: Client,
   write: LoadWriter = ({ invocation, node, perform }) => perform(kind.encode(invocation, node)),
 ): Plan["operations"] {
-  const { clients, rate, stick, workload, minOperations = 0, for: length } = scenario.load!;
+  const { clients, rate, minOperations = 0, for: length } = scenario.load!;
   const { nodes } = scenario.cluster;
   const names = Array.from({ length: clients }, (_, number) => `c${number + 1}`);
   const written = names.map(() => 0);
   const valueOf = (number: number) => `${names[number]}-${++written[number]!}`;
   const generator = generatorOf(scenario, kind, draw, valueOf);
-  const sticks = stick || workload !== undefined;
+  const sticks = isSticky(scenario.load!);
   const operations: Plan["operations"] = [];
   const meanMs = 1_000 / rate;
   // A configured client never waits for an earlier request, so each has a client of its own.

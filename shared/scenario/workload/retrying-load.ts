@@ -13,6 +13,7 @@ import type { Acts } from "../run/acts.ts";
 import type { ClusterWatch } from "../run/cluster.ts";
 import type { Done } from "../run/kind-watch.ts";
 import type { Action, DataAction, Plan } from "../schema.ts";
+import type { Route } from "./members.ts";
 
 type Operation = Plan["operations"][number];
 
@@ -45,7 +46,7 @@ export class RetryingLoad {
     return this.#turns.size === 0;
   }
 
-  perform({ at, client: planned, do: action, once }: Operation, done: Done): void {
+  perform({ at, client: planned, do: action, once }: Operation, route: Route | undefined, done: Done): void {
     const policy = once === true ? undefined : this.#options.policyAt(at);
     const client = (isData(action) ? action.value.client : undefined) ?? planned;
     const turns = this.#turns.get(client) ?? this.#turns.set(client, []).get(client)!;
@@ -55,10 +56,14 @@ export class RetryingLoad {
       done(error);
       turns[0]?.();
     };
-    const begin = (): void =>
-      policy !== undefined && isData(action)
-        ? this.#request(policy, action, client, at, ended)
-        : this.#options.acts.perform(action, ended, client);
+    const { acts } = this.#options;
+    const begin = (): void => {
+      if (policy === undefined || !isData(action))
+        return acts.routed(route, () => acts.perform(action, ended, client));
+      // Only the first attempt takes the route. The client chooses the nodes of its retries.
+      const node = route?.(action.value.node) ?? action.value.node;
+      this.#request(policy, { ...action, value: { ...action.value, node } } as DataAction, client, at, ended);
+    };
     if (turns.push(begin) === 1) begin();
   }
 

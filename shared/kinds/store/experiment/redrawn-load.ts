@@ -7,9 +7,10 @@
  * becomes the new one, and the others keep their proportion. So a spike stays a spike, and the phases stay the same.
  */
 import { type Draw, drawFrom } from "../../../draw.ts";
-import type { Key, NodeId, TimeMs } from "../../../ids.ts";
+import type { Key } from "../../../ids.ts";
 import { planOf, seedsOf } from "../../../scenario/plan.ts";
 import type { Action, DataAction, Plan, Scenario } from "../../../scenario/schema.ts";
+import { changesMembers } from "../../../scenario/workload/members.ts";
 import { isData } from "../../../scenario/workload/retrying-load.ts";
 import { Strategies } from "../replication/strategies/behaviours.ts";
 import { assertFewEnough, independent, isRequest, type RequestOptions } from "./requests.ts";
@@ -43,22 +44,6 @@ export function rateProblem({ planned }: Scenario, source: LoadSource | undefine
   const canSample = planned!.operations.filter(isOfLoad).every((each) => isIndependent(each.do));
   if (source.drawn !== undefined || canSample) return undefined;
   return 'the planned requests depend on each other, so more or fewer cannot be drawn: use a scenario with a "load"';
-}
-
-/** Returns the nodes that belong to the cluster at a time. */
-function membersOf({ cluster, steps, planned }: Scenario): (at: TimeMs) => NodeId[] {
-  const moves = [
-    ...steps.flatMap(({ at = 0, do: all }) => all.map((each) => ({ at, do: each }))),
-    ...planned!.faults,
-  ]
-    .filter(({ do: { name } }) => name === "add" || name === "remove")
-    .sort((a, b) => a.at - b.at);
-  return (time) => {
-    const members = new Set(cluster.nodes);
-    for (const { do: move } of moves.filter(({ at }) => at < time))
-      members[move.name === "add" ? "add" : "delete"](move.value as NodeId);
-    return members.size === 0 ? [...cluster.nodes] : [...members];
-  };
 }
 
 export const highestRateOf = (loads: Plan["loads"] = []): number =>
@@ -116,11 +101,11 @@ function drawnAnew(scenario: Scenario, { drawn, seed }: LoadSource, rate: number
     assertFewEnough((load.rate * load.for) / 2_000, fewer);
     return planOf({ ...scenario, planned: undefined, load }, seed).operations;
   }
-  const [draw, membersAt] = [drawFrom(seedsOf(seed).loadSeed), membersOf(scenario)];
+  const [draw, { nodes }] = [drawFrom(seedsOf(seed).loadSeed), scenario.cluster];
   const requests = scenario.planned!.operations.filter(isOfLoad);
   return (rate === undefined ? requests : sampled(scenario, requests, rate, draw)).map((each) => ({
     ...each,
-    do: { ...each.do, value: { ...(each.do.value as object), node: draw.one(membersAt(each.at)) } } as Action,
+    do: { ...each.do, value: { ...(each.do.value as object), node: draw.one(nodes) } } as Action,
   }));
 }
 
@@ -131,5 +116,14 @@ export function withNewLoad(scenario: Scenario, source: LoadSource, rate: number
   const operations = independent([...drawnAnew(scenario, source, rate), ...others], () => {});
   assertFewEnough(operations.length, fewer);
   const changes = scaled(loads, rate)?.map(({ to: _to, ...load }) => load);
-  return { ...scenario, planned: { ...planned, operations, ...(changes && { loads: changes }) } };
+  const follows = source.drawn === undefined && changesMembers(scenario, planned.faults);
+  return {
+    ...scenario,
+    planned: {
+      ...planned,
+      operations,
+      ...(changes && { loads: changes }),
+      ...(follows && { followsMembers: true }),
+    },
+  };
 }
