@@ -10,6 +10,7 @@ import type { Plan, Scenario, Step } from "../../scenario/schema.ts";
 import type { PlannedLoad } from "../../scenario/planned-loads.ts";
 import { duration } from "../../text/time.ts";
 import { wallTimeIn } from "../../trace/demonstration/wall-time.ts";
+import { withFaultsEndedTogether } from "./end-faults.ts";
 import { loadChanges } from "./load.ts";
 import type { TimedStep } from "./types.ts";
 import { isExpiry, ofOwnClient } from "./waits.ts";
@@ -57,12 +58,13 @@ export function timetable(
     actions: [],
     load,
   }));
+  const isOperation = (step: TimedStep): boolean => step.isLoad === true || isPlanned?.(step) === true;
   const all: (TimedStep & { load?: PlannedLoad })[] = [
     ...paceSteps(events, timed[0]!.at),
     ...ofLoads,
-    ...timed,
+    // Planned operations do not wait for steps, so they would meet a fault that ends late.
+    ...(timed.some(isOperation) ? withFaultsEndedTogether(timed, events) : timed),
   ].sort((a, b) => a.at - b.at);
-  const isOperation = (step: TimedStep): boolean => step.isLoad === true || isPlanned?.(step) === true;
   const byHand = all.filter((step) => step.load === undefined && !isOperation(step));
   const loads: PlannedLoad[] = [];
   const steps: Step[] = [];
@@ -85,7 +87,8 @@ export function timetable(
         do: actions[0]!,
         ...(isLoad !== true && { once: true }),
       });
-    else if (endOf(step) <= (byHand[steps.length + 1]?.at ?? Infinity)) steps.push({ at, do: [...actions] });
+    else if (step.isBackground !== true && endOf(step) <= (byHand[steps.length + 1]?.at ?? Infinity))
+      steps.push({ at, do: [...actions] });
     else steps.push({ at, background: true, do: actions.map((each) => ofOwnClient(each, steps.length)) });
   }
   const lastAt = Math.max(all.at(-1)!.at, ...all.map(endOf).filter(Number.isFinite));

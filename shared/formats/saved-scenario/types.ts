@@ -19,6 +19,8 @@ export interface TimedStep {
   /** When an act that takes time was over, such as a leave. Infinity when it never was. */
   endedAt?: TimeMs;
   readonly isLoad?: boolean;
+  /** The next step of a timetable does not wait for it. */
+  readonly isBackground?: true;
   /** For the choice of a message: nobody made it (./early-hold.ts). */
   readonly isRestored?: true;
   readonly expect?: readonly Expectation[];

@@ -1,6 +1,6 @@
 /**
  * Finds the same phase in several runs. Their times differ a little, and a setting may be part of a phase's name. So
- * phases are the same if they have the same faults, follow the same faults, and have changed the same kinds of setting.
+ * phases are the same if they have the same faults, follow the same new faults, and have changed the same kinds of setting.
  * A run may lack some phases, and have others twice. So the runs are aligned like the lines of a diff.
  */
 import type { PhaseFigures } from "../../trace/impact/phase-figures.ts";
@@ -20,10 +20,11 @@ interface Keyed {
 }
 
 function keyed({ phases }: RunFigures, column: number): Keyed[] {
-  let [earlier, latest] = ["", ""];
+  // Faults that end together in one run may end one after the other in another, as on real processes.
+  let earlier = "";
   return eventfulOf(phases).map((phase) => {
     const faults = phase.faults.join();
-    if (faults !== latest) [earlier, latest] = [latest, faults];
+    if (faults !== "" && (earlier === "" || phase.begunBy.includes("fault"))) earlier = faults;
     // An experiment replays a recording at real speed, and a setting may give all its loads one client.
     const settings = Object.keys(phase.changed).filter((kind) => kind !== "speed" && kind !== "client");
     return {

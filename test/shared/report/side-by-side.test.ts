@@ -146,6 +146,22 @@ Whole run
     expect(textOf(table)).toContain("means that the phase did not occur in that run");
   });
 
+  it("matches the phase after several faults, also if they end one by one in one run", () => {
+    const { whole, phases } = run(["cut; slow", 1], ["slow", 2], ["normal", 3]);
+    const ends = { begunBy: ["fault-end"] } as const;
+    const [both, one, none] = [
+      phases[0]!,
+      { ...phases[1]!, ...ends },
+      { ...phases[2]!, ...ends, faults: [] },
+    ];
+    const matched = matchPhases([[{ whole, phases: [both, none] }], [{ whole, phases: [both, one, none] }]]);
+    expect(matched.map((each) => each.flat().map(({ name }) => name))).toEqual([
+      ["cut; slow", "cut; slow"],
+      ["slow"],
+      ["normal", "normal"],
+    ]);
+  });
+
   it("lists the phases of every run once, and in their order", () => {
     const draw = drawFrom(1);
     const plain = run(["", 1]);
