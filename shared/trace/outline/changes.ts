@@ -3,6 +3,7 @@
  * or begins a new one, and never touches an earlier one.
  *
  * A fault begins with its act, and ends when the fault model says so: a killed node is down until it has started again.
+ * Faults that are ended together make one change, however long their nodes take to start.
  * What the cluster does by itself, such as an election, begins no phase.
  */
 import type { RecordedEvent } from "../../events/event.ts";
@@ -18,6 +19,7 @@ import { naturalOrder } from "../event-log.ts";
 import { listFaults } from "../faults/in-force.ts";
 import type { Interval } from "../faults/intervals.ts";
 import { linkOf } from "../faults/network.ts";
+import { isProcessStart } from "../faults/processes.ts";
 import { brokenBy, type OtherFaults, unbroken } from "../impact/broken.ts";
 import {
   byHandWords,
@@ -63,6 +65,10 @@ export class Changes {
   readonly #zones: Table<string, string>;
   /** The settings that links had before any node ran. They are the network of a scenario, and no fault. */
   readonly #network: Cell<readonly object[]>;
+  /** By node: its latest restart. */
+  readonly #restartedAt: Table<string, TimeMs>;
+  /** When the act was done that led to the last phase. */
+  readonly #actedAt: Cell<TimeMs>;
   readonly #isByHand: Cell<boolean>;
   readonly #isPaceSlow: Cell<boolean>;
 
@@ -84,6 +90,8 @@ export class Changes {
     this.#others = journal.cell<OtherFaults>({ flapping: [], named: [] });
     this.#zones = journal.table();
     this.#network = journal.cell<readonly object[]>([]);
+    this.#restartedAt = journal.table();
+    this.#actedAt = journal.cell(first.at);
     this.#isByHand = journal.cell(false);
     this.#isPaceSlow = journal.cell(false);
   }
@@ -108,7 +116,8 @@ export class Changes {
     const told = zoneToldBy(event);
     if (told !== null) this.#zones.set(...told);
     const { name, detail } = typed(event);
-    if (name === "load") this.#takeLoad(event, detail);
+    if (name === "restart") this.#restartedAt.set(detail.node ?? "", event.at);
+    else if (name === "load") this.#takeLoad(event, detail);
     else if (name === "capacity") {
       const isLimited = capacityIn(detail) !== null;
       const kind = isLimited ? "capacity" : "capacity-off";
@@ -260,8 +269,15 @@ export class Changes {
     if (fault !== undefined) this.#change({ broken: this.#brokenAt(fault) });
     const count = this.#starts.all.size;
     const last = this.#starts.get(count - 1)!;
-    if (count === 1 || at - last.from >= togetherMs)
+    const started = fault !== undefined && isProcessStart(fault) ? fieldOf(fault, "node") : undefined;
+    const actedAt = this.#restartedAt.get(started ?? "") ?? at;
+    const isEndedTogether =
+      [...last.changes, change].every(({ kind }) => kind === "fault-end") &&
+      Math.abs(actedAt - this.#actedAt.value) < togetherMs;
+    if (count === 1 || (at - last.from >= togetherMs && !isEndedTogether)) {
+      this.#actedAt.value = actedAt;
       return this.#starts.set(count, { ...this.#inForce.value, from: at, changes: [change] });
+    }
     // The title of a row grows with the events of its act.
     const isSame = ({ kind, row }: Change): boolean => kind === change.kind && row === change.row;
     const changes = last.changes.some(isSame)

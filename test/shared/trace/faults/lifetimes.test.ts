@@ -156,6 +156,21 @@ it("never lists a dead node among the running ones, also if the load avoids it",
   ).toEqual(["failed, of 1 request", "failed at C, of 1 request"]);
 });
 
+it.each([
+  ["together", 3.1, ["A, B down", "normal"]],
+  ["one after the other", 3.6, ["A, B down", "B down", "normal"]],
+])("nodes that are restarted %s, and start slowly", (_, second, names) => {
+  const { at, phases, served } = session();
+  for (const node of ["A", "B"]) at(1).lab("kill", { node });
+  served(2, "C");
+  at(3).lab("restart", { node: "A" });
+  at(second).lab("restart", { node: "B" });
+  at(4).lab("node-started", { node: "A" });
+  at(5).lab("node-started", { node: "B" });
+  served(6, "C");
+  expect(phases().map(({ name }) => name)).toEqual(names);
+});
+
 it("shows a kill beyond a start that fails", () => {
   const { at, lines } = session();
   at(1).lab("kill", { node: "A" });
