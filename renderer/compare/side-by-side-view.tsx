@@ -27,7 +27,7 @@ function keepScrollKeys(event: KeyboardEvent): void {
 }
 
 export function SideBySideView({
-  table: { headline, conditions, columns, sections, notes },
+  table: { headline, warning, conditions, columns, sections, notes },
   actionsOf,
 }: Props) {
   const id = useId();
@@ -41,6 +41,7 @@ export function SideBySideView({
   return (
     <div ref={page} tabIndex={-1} className={styles["page"]}>
       <h2 id={id}>{headline}</h2>
+      {warning !== null && <p className={styles["warning"]}>{warning}</p>}
       <p>{conditions}</p>
       <table aria-labelledby={id} style={{ maxWidth: `${16 + 20 * columns.length}em` }}>
         <thead>

@@ -2,7 +2,14 @@
 import { aligned } from "../../text/layout.ts";
 import type { SideBySide } from "./table.ts";
 
-export function sideBySideLines({ headline, conditions, columns, sections, notes }: SideBySide): string[] {
+export function sideBySideLines({
+  headline,
+  warning,
+  conditions,
+  columns,
+  sections,
+  notes,
+}: SideBySide): string[] {
   const [head, ...body] = aligned([
     ["", ...columns.map(({ title }) => ` ${title}`)],
     ...sections.flatMap(({ rows }) =>
@@ -11,6 +18,7 @@ export function sideBySideLines({ headline, conditions, columns, sections, notes
   ]);
   return [
     headline,
+    ...(warning === null ? [] : [warning]),
     ...(conditions === "" ? [] : [conditions]),
     ...columns.flatMap(({ title, about }) => (about === "" ? [] : `${title}: ${about}`)),
     "",

@@ -12,6 +12,7 @@ body { max-width: 80em; margin: 0 auto; padding: 1.5em 2em; color: var(--text); 
 h1 { margin: 0; font-size: 1.6em; }
 p, small, [scope="row"], td { color: var(--quiet); font-weight: 400; }
 p, small { display: block; margin: 0.4em 0; }
+.warning { padding: 0.5em 0.8em; border: 1px solid var(--anomaly); border-radius: 4px; color: var(--text); }
 table { width: 100%; margin: 1.5em 0; border-collapse: collapse; font-variant-numeric: tabular-nums; }
 th, td { padding: 0.25em 0; text-align: left; }
 thead th { padding: 0 0 0.6em 1.5em; vertical-align: top; }
@@ -40,7 +41,14 @@ function cellOf({ text, bar }: Cell): string {
 const rowOf = ({ label, tone, cells }: Row): string =>
   `<tr class="${tone}"><th scope="row">${markupOf(label)}</th>${cells.map(cellOf).join("")}</tr>\n`;
 
-export function sideBySidePage({ headline, conditions, columns, sections, notes }: SideBySide): string {
+export function sideBySidePage({
+  headline,
+  warning,
+  conditions,
+  columns,
+  sections,
+  notes,
+}: SideBySide): string {
   const heads = columns.map(
     ({ title, about }) => `<th scope="col">${markupOf(title)}<small>${markupOf(about)}</small></th>`,
   );
@@ -59,7 +67,7 @@ export function sideBySidePage({ headline, conditions, columns, sections, notes 
 <style>${style}</style>
 <main>
 <h1>${markupOf(headline)}</h1>
-<p>${markupOf(conditions)}</p>
+${warning === null ? "" : `<p class="warning">${markupOf(warning)}</p>\n`}<p>${markupOf(conditions)}</p>
 <table>
 <thead><tr><td></td>${heads.join("")}</tr></thead>
 ${bodies.join("\n")}

@@ -18,6 +18,7 @@ import { harmOf, worstOf } from "../../trace/impact/phases.ts";
 import { describeUnseen, noFigure, retriesNote } from "../../trace/impact/table.ts";
 import type { RunFigures } from "../../trace/outline/run-figures.ts";
 import { type MatchedPhase, matchPhases, type MeasuredPhase } from "./matching.ts";
+import { differencesIn } from "./mismatch.ts";
 import { describeRange, type Row, rowOf } from "./rows.ts";
 
 /** Of more phases, the first and the worst are listed. */
@@ -35,6 +36,8 @@ export interface Column {
   readonly about?: readonly string[];
   /** True if its kind of node is not searched for anomalies, so that zero would be a guess. */
   readonly lacksAnomalies?: boolean;
+  /** True for a recording that the next column simulates with the same setting. */
+  readonly isOriginal?: boolean;
   readonly runs: readonly RunFigures[];
 }
 
@@ -46,6 +49,8 @@ interface Section {
 /** It is plain JSON. */
 export interface SideBySide {
   readonly headline: string;
+  /** Why the table may mislead. It stands above the table. */
+  readonly warning: string | null;
   /** What holds for all columns, as one line. */
   readonly conditions: string;
   readonly columns: readonly { readonly title: string; readonly about: string }[];
@@ -167,6 +172,30 @@ function caveatsByColumn(columns: readonly Column[]): string[] {
   );
 }
 
+function warningOf(columns: readonly Column[], matched: readonly MatchedPhase[]): string | null {
+  const place = columns.findIndex(({ isOriginal }) => isOriginal);
+  if (place === -1) return null;
+  const [original, yours] = [columns[place]!, columns[place + 1]!];
+  const phases = matched.flatMap((each, index) =>
+    each[place]!.map(({ figures: recorded }) => ({
+      where: `In phase ${index + 1}`,
+      recorded,
+      simulated: each[place + 1]!.map(({ figures }) => figures),
+    })),
+  );
+  const differences = differencesIn(phases, {
+    where: "In the whole run",
+    recorded: original.runs[0]!.whole,
+    simulated: yours.runs.map(({ whole }) => whole),
+  });
+  if (differences.length === 0) return null;
+  return [
+    "The simulation does not reproduce your recording",
+    ...differences,
+    `Compare the other settings only with “${yours.title}”, and confirm the result on real processes.`,
+  ].join(". ");
+}
+
 interface Words {
   readonly headline: string;
   readonly conditions: readonly string[];
@@ -203,6 +232,7 @@ export function sideBySide(columns: readonly Column[], { headline, conditions, n
   const unseen = describeUnseen(whole.flat(), [...new Set(unavailable)]);
   return {
     headline: unseen === null ? headline : `${headline}. ${capitalised(unseen)}.`,
+    warning: warningOf(columns, matched),
     conditions: conditions.join(" · "),
     columns: columns.map(({ title, about = [] }) => ({ title, about: about.join(" · ") })),
     sections: [...(isPlain ? [] : sections), wholeSection(layout)],

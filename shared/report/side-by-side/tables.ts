@@ -47,7 +47,12 @@ export function experimentColumns({
   });
   if (measured === undefined) return ofSettings;
   return [
-    { title: "your recording", about: ["measured", ...measured.conditions], runs: [measured] },
+    {
+      title: "your recording",
+      about: ["measured", ...measured.conditions],
+      isOriginal: true,
+      runs: [measured],
+    },
     ...ofSettings,
   ];
 }

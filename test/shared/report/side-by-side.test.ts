@@ -73,6 +73,15 @@ const titleOf = (...lengths: (number | null)[]) => tableOf(lengths.map(lasting))
 
 const seeds = (...failed: number[]) => failed.map((count) => run(["B down", count]));
 
+const after = (isRecovered: boolean, ms: number, late = {}): RunFigures => {
+  const { whole, phases } = run(["", 9]);
+  const recovery = { isRecovered, ms, isolated: 0 };
+  return {
+    whole,
+    phases: [{ ...phases[0]!, faults: [], recovery, figures: { ...figures(9), ...late } }],
+  };
+};
+
 describe("the table of an experiment", () => {
   it("does not call the requests the same if a load was drawn anew", () => {
     const change = "w=1 nodes=6";
@@ -218,14 +227,6 @@ Whole run
   });
 
   it("says in how many seeds the cluster has not recovered, and names a column that ran late", () => {
-    const after = (isRecovered: boolean, ms: number, late = {}): RunFigures => {
-      const { whole, phases } = run(["", 9]);
-      const recovery = { isRecovered, ms, isolated: 0 };
-      return {
-        whole,
-        phases: [{ ...phases[0]!, faults: [], recovery, figures: { ...figures(9), ...late } }],
-      };
-    };
     const text = textOf(
       tableOf([after(true, 200), after(true, 400)], [after(false, 900), after(true, 0, { lateMs: 700 })]),
     );
@@ -259,4 +260,37 @@ describe("the table of two finished runs", () => {
   });
 
   it("is absent without requests", () => expect(ofLogs(new EventLog(), new EventLog())).toBeNull());
+});
+
+/** The failures and the latency of a second phase: in the recording, and under each seed. */
+const beside = (recorded: readonly [number, number], ...simulated: (readonly [number, number])[]) => {
+  const [measured, ...runs] = [recorded, ...simulated].map((each) => run(["cut", 0], ["slow", ...each]));
+  return experimentTable({
+    name: "mine",
+    requests: 200,
+    conditions: [],
+    leftOut: [],
+    seeds: 5,
+    measured: { ...measured!, conditions: [] },
+    columns: [{ label: "W 2", change: "", runs: runs.map((each, seed) => ({ ...each, seed })) }],
+  });
+};
+
+describe("the table of a recording", () => {
+  it("says first that the simulation differs from it", () => {
+    const table = beside([26, 2_700], [0, 700], [2, 750]);
+    const words =
+      "The simulation does not reproduce your recording. In phase 2, 13 % failed in the recording and 1 % in the simulation. In phase 2, the p99 of writes was 2.7 s in the recording and 750 ms in the simulation. Compare the other settings only with “W 2 (yours)”";
+    expect(sideBySideLines(table)[1]).toContain(words);
+    expect(sideBySidePage(table).split("<table")[0]).toContain(words);
+    expect(beside([0, 10], [40, 10]).warning).toContain("0 % failed in the recording and 20 % in");
+  });
+
+  it.each([
+    ["a few failures", beside([3, 10], [0, 10])],
+    ["a factor of 1.5", beside([90, 1_500], [60, 1_000])],
+    ["the CPU time of real nodes", beside([0, 90], [0, 2])],
+    ["seeds on both sides of it", beside([30, 900], [0, 10], [90, 2_000])],
+    ["a simulation that has not ended", beside([90, 2_000])],
+  ])("has no warning for %s", (_, { warning }) => expect(warning).toBeNull());
 });
