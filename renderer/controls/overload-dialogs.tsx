@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { z } from "zod";
 import { openRequestsMax } from "../../shared/lab/load-limits.ts";
-import { capacityCaveat, capacitySchema, queueMax } from "../../shared/overload/capacity.ts";
+import { capacityCaveat, capacitySchema, hotKeyCaveat, queueMax } from "../../shared/overload/capacity.ts";
 import { clientSchema, typicalDriver } from "../../shared/overload/client-settings.ts";
 import { loadRate } from "../../shared/overload/load-rate.ts";
 import { retryCost, standardTokens } from "../../shared/overload/retry-budget.ts";
@@ -84,7 +84,7 @@ export function ClientDialog() {
             ["uniform", "uniform"],
             ["zipfian", "Zipfian: a few hot keys"],
           ]}
-          hint="Capacity is charged only where a request enters, so a hot key overloads no replica."
+          hint={hotKeyCaveat}
           {...field("keys")}
         />
         <InputField label="Timeout" hint="Of each attempt, such as 500 ms." {...field("timeout")} />

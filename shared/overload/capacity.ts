@@ -32,3 +32,6 @@ export const describeCapacity = (capacity: Capacity | null): string =>
     : `${describeRate(capacity.rate)}, ${describeQueue(capacity.queue)}`;
 
 export const capacityCaveat = "Capacity is a model of a busy server, not CPU load.";
+
+export const hotKeyCaveat =
+  "Capacity is charged only where a request enters, so a hot key overloads no replica.";

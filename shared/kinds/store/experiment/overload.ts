@@ -61,7 +61,7 @@ const limitIn = (action: Action): Capacity[] =>
   action.name === "capacity" && action.value !== "off" ? [action.value] : [];
 
 /** All that the nodes have at some time. */
-function capacitiesOf({ cluster, steps, planned }: Scenario): Capacity[] {
+export function capacitiesOf({ cluster, steps, planned }: Scenario): Capacity[] {
   const actions = [...steps.flatMap((step) => step.do), ...planned!.faults.map((fault) => fault.do)];
   return [...(cluster.capacity ? [cluster.capacity] : []), ...actions.flatMap(limitIn)];
 }

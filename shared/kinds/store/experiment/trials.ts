@@ -11,6 +11,7 @@ import { messageOf } from "../../../text/phrases.ts";
 import { withoutAbsent } from "../../../fields.ts";
 import type { RunFigures } from "../../../trace/outline/run-figures.ts";
 import type { Column } from "./columns.ts";
+import { hotKeyNotes } from "./hot-key.ts";
 import type { Planned } from "./plan.ts";
 
 /** Simulates one run at a time: in a thread, or in slices. */
@@ -46,7 +47,10 @@ export class Trials {
     columns: readonly Column[],
     seeds: number = experimentLimits.seeds,
   ) {
-    this.plan = plan;
+    this.plan = {
+      ...plan,
+      leftOut: [...hotKeyNotes(columns.map(({ scenario }) => scenario)), ...plan.leftOut],
+    };
     this.#measured = measured;
     this.columns = columns;
     this.#trials = Array.from({ length: seeds }, (_, index) =>

@@ -113,6 +113,17 @@ it("says in which columns the load was drawn anew", () => {
   ).toEqual([undefined, undefined]);
 });
 
+it.each([
+  ["keys: 1 }", "nodes=3", true],
+  ["keys: 1 }\nsteps: [{ do: { add: node-7 } }]", "w=1", true],
+  ["keys: 1 }", "w=1", false],
+  ["keys: 100 }", "nodes=3", false],
+])("says that more nodes cannot relieve a hot key: case %#", (rest, setting, isSaid) => {
+  const planned = planOf(`cluster: { nodes: 6, capacity: { rate: 10 } }\nload: { rate: 40, for: 2s, ${rest}`);
+  const { leftOut } = new Trials(planned, columnsOf(planned, [setting])).result;
+  expect(leftOut.some((note) => /^One key gets 100 % .* overloads no replica/.test(note))).toBe(isSaid);
+});
+
 it("puts new nodes into the smallest zone, and on the largest side of a partition", () => {
   const planned = planOf(`cluster: { nodes: [A, B, C], zones: { east: [A, B], west: [C] } }
 load: { for: 1s }
