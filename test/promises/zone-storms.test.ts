@@ -9,5 +9,7 @@ it.each(sweepOver(zoneStorms.toReversed(), 4))("$storm with $variant", (storm) =
 
 it("storm-operators keeps a tombstone until a slow handover of its key has arrived", () => {
   const storm = "assets/scenarios/storm-operators.yaml";
-  expect(complaintsOf({ storm, variant: "adoption after all have left" }, 210)).toEqual([]);
+  // The failure was found with the requests at their planned nodes.
+  const asFound = { followsMembers: false };
+  expect(complaintsOf({ storm, variant: "adoption after all have left" }, 210, asFound)).toEqual([]);
 });

@@ -81,17 +81,17 @@ function withKills(planned: Plan["faults"], index: number): Plan["faults"] {
   return faults.sort((one, other) => one.at - other.at);
 }
 
-function zoneScenario({ storm, variant }: ZoneStorm, seed: number): Scenario {
+function zoneScenario({ storm, variant }: ZoneStorm, seed: number, changes: Partial<Plan>): Scenario {
   const plain = parseScenario(readFileSync(join(import.meta.dirname, "../..", storm), "utf8"), storm);
   const { layout, adoption } = variants[variant];
   const cluster = { ...plain.cluster, zones: layout(plain.cluster.nodes), zoneAware: adoption === null };
   const plan = adoption === null ? planOf(plain, seed) : planWithAdoption(plain, seed, adoption);
-  return { ...plain, cluster, planned: plan };
+  return { ...plain, cluster, planned: { ...plan, ...changes } };
 }
 
-/** The expectations that do not hold with this seed. */
-export function complaintsOf(zoneStorm: ZoneStorm, seed: number): string[] {
-  const scenario = zoneScenario(zoneStorm, seed);
+/** The expectations that do not hold with this seed. `changes` apply to its plan. */
+export function complaintsOf(zoneStorm: ZoneStorm, seed: number, changes: Partial<Plan> = {}): string[] {
+  const scenario = zoneScenario(zoneStorm, seed, changes);
   const options = { scenario, seed, version: "test", buggify: huntsRarePaths(scenario), hasher: null };
   return complaints(simulate({ ...options, keepEvents: "judged" }).verdict);
 }
