@@ -201,7 +201,7 @@ export const replicaCores: readonly BrokenCore[] = [
     scenario: "moving-ring",
     breaks: "no-lost-writes",
     within: 200,
-    seed: 10,
+    seed: 45,
   },
   {
     name: "epochs-unfenced",
