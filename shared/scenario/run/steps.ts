@@ -1,5 +1,5 @@
 /** Plays the steps of a scenario one after the other. Steps in the background continue beside the next ones. */
-import { faultNamed } from "../../faults/table.ts";
+import { faultNamed, isFault } from "../../faults/table.ts";
 import type { TimeMs } from "../../ids.ts";
 import { plural } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../events/event.ts";
@@ -119,8 +119,11 @@ export class Steps {
     const step = this.#steps[this.#index];
     if (step === undefined || this.#doneAt === null || this.#options.timers.now < this.#earliest(step))
       return;
-    if (this.#watch === null || this.#watch.holds) this.#begin(step);
-    else this.#giveUp ??= this.#setLimit(step);
+    if (this.#watch === null || this.#watch.holds) {
+      this.#begin(step);
+      // Faults that begin together must not wait for further inputs, which come late on a busy machine.
+      if (step.background === true && step.do.every(isFault)) this.proceed();
+    } else this.#giveUp ??= this.#setLimit(step);
   }
 
   #earliest({ at = 0, after = this.#options.gapMs }: Step): TimeMs {

@@ -217,3 +217,9 @@ describe("a run", () => {
     expect(record.events).toBe(world.events);
   });
 });
+
+it("faults in the background begin together, without a further input", () => {
+  const steps = ["A", "B", "C"].map((pause) => ({ background: true, do: { pause } }));
+  const outputs = new ScenarioRun(scenario({ steps }), 1).step({ kind: "tick" }, 0);
+  expect(outputs.filter(({ kind }) => kind === "fault")).toHaveLength(3);
+});
