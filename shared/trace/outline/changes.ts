@@ -19,7 +19,7 @@ import { naturalOrder } from "../event-log.ts";
 import { listFaults } from "../faults/in-force.ts";
 import type { Interval } from "../faults/intervals.ts";
 import { linkOf } from "../faults/network.ts";
-import { isProcessStart } from "../faults/processes.ts";
+import { turnOf } from "../faults/processes.ts";
 import { brokenBy, type OtherFaults, unbroken } from "../impact/broken.ts";
 import {
   byHandWords,
@@ -65,7 +65,7 @@ export class Changes {
   readonly #zones: Table<string, string>;
   /** The settings that links had before any node ran. They are the network of a scenario, and no fault. */
   readonly #network: Cell<readonly object[]>;
-  /** By node: its latest restart. */
+  /** By node: its restart, until it has started. */
   readonly #restartedAt: Table<string, TimeMs>;
   /** When the act was done that led to the last phase. */
   readonly #actedAt: Cell<TimeMs>;
@@ -269,8 +269,8 @@ export class Changes {
     if (fault !== undefined) this.#change({ broken: this.#brokenAt(fault) });
     const count = this.#starts.all.size;
     const last = this.#starts.get(count - 1)!;
-    const started = fault !== undefined && isProcessStart(fault) ? fieldOf(fault, "node") : undefined;
-    const actedAt = this.#restartedAt.get(started ?? "") ?? at;
+    const turn = fault && turnOf(fault, () => undefined);
+    const actedAt = (turn?.status === "running" ? this.#restartedAt.delete(turn.node) : undefined) ?? at;
     const isEndedTogether =
       [...last.changes, change].every(({ kind }) => kind === "fault-end") &&
       Math.abs(actedAt - this.#actedAt.value) < togetherMs;

@@ -166,7 +166,8 @@ it.each([
   at(3).lab("restart", { node: "A" });
   at(second).lab("restart", { node: "B" });
   at(4).lab("node-started", { node: "A" });
-  at(5).lab("node-started", { node: "B" });
+  // A node's own event may come before the lab's.
+  at(5).local("B", "start");
   served(6, "C");
   expect(phases().map(({ name }) => name)).toEqual(names);
 });
