@@ -68,7 +68,7 @@ describe("replication in the window", () => {
     await real.openView("ring");
     await running.call("node.kill", { node: "node-2" });
     await button("Kill").click();
-    await page.getByRole("menuitem", { name: "node-3" }).getByText("the last that a quorum needs").click();
+    await page.getByRole("menuitem", { name: "node-3" }).getByText("needed for a quorum").click();
     await page.getByText("Keys at risk").click();
     const risks = page.getByRole("region", { name: "Keys at risk" });
     await risks.getByText("1 key of 1 cannot be read or written").waitFor();

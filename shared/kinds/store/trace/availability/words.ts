@@ -99,7 +99,7 @@ export function describeShares(
 export function describeNeed(availability: Availability, node: NodeId): string | null {
   const protocol = availability.protocols.find((each) => availability.boundsOf(each).needed.includes(node));
   if (protocol === undefined) return null;
-  return protocol === "ring" ? "the last that a quorum needs" : "the last that Raft’s majority needs";
+  return protocol === "ring" ? "needed for a quorum" : "needed for Raft’s majority";
 }
 
 /** Warns of too few replicas, and of requests that would fail, after the removal of a node. Otherwise null. */

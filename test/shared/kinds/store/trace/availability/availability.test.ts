@@ -101,7 +101,7 @@ describe("the model of availability", () => {
     expect(await confirmed(trial)).toEqual(["read working", "write working"]);
     const { availability } = trial;
     const [voter] = availability.situation.running;
-    expect(describeNeed(availability, voter!)).toBe("the last that Raft’s majority needs");
+    expect(describeNeed(availability, voter!)).toBe("needed for Raft’s majority");
     expect(describeRemoval(availability, voter!)).toBe(
       `Without ${voter}, reads and writes would fail for all strong keys.`,
     );
