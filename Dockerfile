@@ -11,7 +11,7 @@ FROM docker.io/library/node:26-bookworm-slim
 RUN ln -s /app/main/start.mjs /usr/local/bin/lightcone && install -d -o 1000 -g 1000 /data
 LABEL org.opencontainers.image.title="Lightcone" \
   org.opencontainers.image.description="A node of Lightcone's store, its lab, and its hunts" \
-  org.opencontainers.image.version="0.10.9" \
+  org.opencontainers.image.version="0.10.10" \
   org.opencontainers.image.licenses="MIT" \
   org.opencontainers.image.base.name="docker.io/library/node:26-bookworm-slim"
 # A container that is stopped usually comes back, so its node keeps its place on the ring.

@@ -42,7 +42,7 @@ spec:
             matchLabels: { app.kubernetes.io/name: lightcone, app.kubernetes.io/component: node }
       containers:
         - name: node
-          image: lightcone:0.10.9
+          image: lightcone:0.10.10
           args: [node]
           env:
             - name: NAMESPACE

@@ -37,7 +37,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: hunt
-          image: lightcone:0.10.9
+          image: lightcone:0.10.10
           args:
             - hunt
             # Keep this second: kustomization.yaml sets its number.

@@ -17,7 +17,7 @@ spec:
     seccompProfile: { type: RuntimeDefault }
   containers:
     - name: results
-      image: lightcone:0.10.9
+      image: lightcone:0.10.10
       command: [sleep, infinity]
       workingDir: /hunts
       resources:
