@@ -2454,6 +2454,8 @@ export interface Figures extends RequestCount {
   /** When the last failed request began. Null if it outlasted the span, because the next fault may have met it. */
   readonly lastFailedAt: TimeMs | null;
   readonly anomalies: Readonly<Record<AnomalyFact["kind"], number>>;
+  /** Of these anomalies, there may be more. */
+  readonly limited?: readonly LimitedKind[];
   /** The weakest among its requests. */
   readonly witness: Witness;
 }
@@ -2489,6 +2491,8 @@ export interface AnomalyFact {
   readonly at: TimeMs;
 }
 
+export type LimitedKind = "stale read" | "loss";
+
 /**
  * Who has seen how a request ended. "node": it may come from a client outside the lab. "old": the recording is older
  * than the record of clients' outcomes. "part": the events are an excerpt, which lacks other requests.
@@ -2518,6 +2522,8 @@ export interface Phase {
   readonly isAlreadyFailing?: true;
   /** Only after a fault has ended, or after a failing phase. Absent where the requests do not tell. */
   readonly recovery?: Recovery;
+  /** For most of its time. Absent for a kind of node without a model of availability, and in a brief phase. */
+  readonly margin?: PhaseMargin;
   /** It ran in slow motion. */
   readonly isSlow?: true;
   /** The recording of a joined cluster lacks events of this time. */
@@ -2529,7 +2535,7 @@ export type Settings = { readonly [Kind in SettingKind]?: string };
 
 export type SettingKind = "capacity" | "client" | "leader" | "load" | "membership" | "speed" | "zone-latency";
 
-export type ChangeKind = "fault" | "fault-end" | "load-stop" | "capacity-off" | SettingKind;
+export type ChangeKind = "fault" | "fault-end" | "load-stop" | "capacity-off" | "operation" | SettingKind;
 
 export interface PhaseFigures
   extends Figures, LateCount, P99Requests, Pick<PhaseTally, "isFailing" | "lateMs"> {
@@ -2605,6 +2611,11 @@ export interface Recovery {
   /** The same with a capacity: the attempts, as a multiple of what the nodes could admit. */
   readonly overload?: number;
 }
+
+/** How many more nodes may fail before some key loses its quorum. "lost": one has none already. */
+export type PhaseMargin =
+  | { readonly is: "spare"; readonly nodes: number; readonly isLowerBound: boolean }
+  | { readonly is: "lost" | "unknown" };
 
 export interface MeasuredRun extends RunFigures {
   /** What the simulation leaves out, such as "slow motion until 40 s". */
