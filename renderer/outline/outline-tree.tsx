@@ -162,7 +162,7 @@ export function OutlineTree({ rows, steps, unfolding, setUnfolding, isBrief }: P
                 number={steps === null ? undefined : (numbers.get(line.id) ?? null)}
               />
             ) : (
-              <div className={styles["earlier"]}>{plural(line.earlier, "earlier row")}…</div>
+              <div className={styles["earlier"]}>{plural(line.earlier, "more row")}…</div>
             )}
             {"row" in line &&
               line.id === (chosen ?? answered) &&

@@ -69,7 +69,8 @@ export function describeDurable(view: NodeStorage): string {
   if (kinds.log === "memory") return "Kept in memory only: a restart loses it.";
   if (log.last < log.first) return "Its log is empty.";
   if (durable === null) return "Which records were flushed is known only while the node is running.";
-  if (durable >= log.last) return "Every record is flushed, and survives a power cut.";
+  if (durable >= log.last)
+    return `Every record is flushed${log.damage.length === 0 ? ", and survives a power cut" : ""}.`;
   return durable + 1 === log.last
     ? `Record ${log.last} is not flushed. It survives a kill, but may not survive a power cut.`
     : `Records ${durable + 1} to ${log.last} are not flushed. They survive a kill, but may not survive a power cut.`;

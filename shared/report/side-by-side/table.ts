@@ -192,7 +192,7 @@ function warningOf(columns: readonly Column[], matched: readonly MatchedPhase[])
   return [
     "The simulation does not reproduce your recording",
     ...differences,
-    `Compare the other settings only with “${yours.title}”, and confirm the result on real processes.`,
+    `Compare the other settings only with the simulated “${yours.title}”, and confirm the result on real processes.`,
   ].join(". ");
 }
 

@@ -87,17 +87,17 @@ const unanswered: Act = async (user) => {
   await Promise.allSettled([user.lab.send("data.put", { node: "node-2", key, value: "New", w: 2 })]);
 };
 
-test("a read of a newer value than the lost one is not stale, even if its write has failed", async () => {
+test("a read of a newer value is stale too, as for the checkers, if that value had not seen the lost one", async () => {
   const { rows, inquiry, eventLog } = await played(...losing, heal, unanswered, heal, read);
   const last = rows.findLast(({ kind }) => kind === "request")!;
   expect(rows.filter(({ status }) => status === "failed")).toHaveLength(1);
   expect(last.outcome).toBe("New");
   expect(rows.map(({ kind }) => kind).filter((kind) => kind === "loss" || kind === "stale read")).toEqual([
     "loss",
+    "stale read",
   ]);
-  expect(questionsAbout(inquiry, eventLog.event(last.events[0]!)!).map(({ kind }) => kind)).toEqual([
-    "origin",
-  ]);
+  const [question] = questionsAbout(inquiry, eventLog.event(last.events[0]!)!);
+  expect(question!.explain().answer).toMatch(/^The write was lost before the read began.*Only.*wiped/);
 });
 
 test("a note is drawn only at a time that the story has, and has its place in the outline", async () => {

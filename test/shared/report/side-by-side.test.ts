@@ -280,7 +280,7 @@ describe("the table of a recording", () => {
   it("says first that the simulation differs from it", () => {
     const table = beside([26, 2_700], [0, 700], [2, 750]);
     const words =
-      "The simulation does not reproduce your recording. In phase 2, 13 % failed in the recording and 1 % in the simulation. In phase 2, the p99 of writes was 2.7 s in the recording and 750 ms in the simulation. Compare the other settings only with “W 2 (yours)”";
+      "The simulation does not reproduce your recording. In phase 2, 13 % failed in the recording and 1 % in the simulation. In phase 2, the p99 of writes was 2.7 s in the recording and 750 ms in the simulation. Compare the other settings only with the simulated “W 2 (yours)”";
     expect(sideBySideLines(table)[1]).toContain(words);
     expect(sideBySidePage(table).split("<table")[0]).toContain(words);
     expect(beside([0, 10], [40, 10]).warning).toContain("0 % failed in the recording and 20 % in");

@@ -90,7 +90,8 @@ function sharesOfChange(topic: ChangeTopic): string {
     leave: change.isPreview ? ["is", "has"] : ["was", "had"],
   }[change.kind];
   const whole = topic.keys.isSample ? "all possible keys" : "the keys";
-  return `It ${verbs[0]} the first owner of ${first} of ${whole}, and ${verbs[1]} a replica of ${any}.`;
+  // The sentence before that of a leave names other nodes too.
+  return `${change.kind === "leave" ? change.node : "It"} ${verbs[0]} the first owner of ${first} of ${whole}, and ${verbs[1]} a replica of ${any}.`;
 }
 
 /** Made-up keys are counted only where their dots can be counted too. */

@@ -70,7 +70,7 @@ export function describeMargin(margin: Margin): string | null {
   if (margin.is === "unknown")
     return `It is not known how many more nodes may fail: ${describeDoubt(margin.doubt)}.`;
   const { nodes, isLowerBound } = margin;
-  if (nodes === 0) return isLowerBound ? "One more failed node may be too many." : "No more nodes may fail.";
+  if (nodes === 0) return "One more failed node may be too many.";
   return asSentence(`${isLowerBound ? "at least " : ""}${plural(nodes, "more node")} may fail`);
 }
 

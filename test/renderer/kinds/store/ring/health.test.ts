@@ -18,7 +18,7 @@ describe("the verdict on a key", () => {
     ]);
     expect(said(settled(3, {}, { running: named("12") }))).toEqual([
       "Reads and writes work: 2 of 3 replicas can respond.",
-      "No more nodes may fail.",
+      "One more failed node may be too many.",
     ]);
     expect(said(settled(3, { r: 1, w: 3 }, { running: named("12") }))).toEqual([
       "Reads work: 2 of 3 replicas can respond.",
@@ -36,7 +36,7 @@ describe("the verdict on a key", () => {
     expect(said(settled(3, {}, { links: blocked("12", "13") }))).toEqual([
       "Through node-1, reads and writes fail: 1 of 3 replicas can respond, and 2 are needed.",
       "Through nodes 2, 3, reads and writes work: 2 of 3 replicas can respond.",
-      "No more nodes may fail.",
+      "One more failed node may be too many.",
     ]);
   });
 });
@@ -60,7 +60,10 @@ describe("keys at risk", () => {
   it("are counted on each side of a partition by itself", () => {
     expect(
       risksOf(settled(4, {}, { links: blocked("12", "13", "14") }), keys).map(({ text }) => text),
-    ).toEqual(["Through node-1, 60 keys of 60 cannot be read or written.", "No more nodes may fail."]);
+    ).toEqual([
+      "Through node-1, 60 keys of 60 cannot be read or written.",
+      "One more failed node may be too many.",
+    ]);
   });
 
   it("may be writable where they cannot be read", () => {
