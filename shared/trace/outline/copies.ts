@@ -104,7 +104,13 @@ function afterListing(before: KeyState, listing: Listing, named: Listing["copies
 const later = (event: RecordedEvent, other = event): RecordedEvent =>
   timeOrder(other, event) > 0 ? other : event;
 
-type OnChange = (key: string, before: KeyState, after: KeyState, cause: RecordedEvent) => void;
+/** Judges the writes that are not followed here. */
+export interface LossJudge {
+  /** Takes each change of a key. `cause` is to blame for the copies that `after` lacks. */
+  judge(key: string, before: KeyState, after: KeyState, cause: RecordedEvent): void;
+  /** Whether it decides on this write, whose last copy is gone. */
+  takesOver(key: string, write: Write): boolean;
+}
 
 export class Copies implements Watcher {
   readonly #parts: Parts;
@@ -119,11 +125,11 @@ export class Copies implements Watcher {
   readonly #harms: Table<string, RecordedEvent>;
   /** Some keys are not followed. */
   readonly #isFull: Cell<boolean>;
-  readonly #onChange: OnChange | undefined;
+  readonly #others: LossJudge | undefined;
 
   /** `isCarrier` takes an end of a message, and tells whether it may carry versions. */
-  constructor(parts: Parts, isCarrier: (end: RecordedEvent) => boolean, onChange?: OnChange) {
-    this.#onChange = onChange;
+  constructor(parts: Parts, isCarrier: (end: RecordedEvent) => boolean, others?: LossJudge) {
+    this.#others = others;
     const { journal } = (this.#parts = parts);
     this.#sight = new Sight(journal);
     this.#flights = new Flights(parts, isCarrier);
@@ -200,13 +206,13 @@ export class Copies implements Watcher {
   /** `cause` is to blame for the copies that the new state lacks. */
   set(key: string, state: KeyState, cause: RecordedEvent): void {
     if (this.#keys.all.size >= keysMax && !this.#keys.all.has(key)) return void (this.#isFull.value ||= true);
-    const writes = state.writes.map((write) => this.#judged(key, state, write, cause));
+    const writes = state.writes.flatMap((write) => this.#judged(key, state, write, cause) ?? []);
     const [before, after] = [this.of(key), { copies: state.copies, writes, load: state.load }];
     this.#keys.set(key, after);
-    if (this.#sight.isWhole) this.#onChange?.(key, before, after, cause);
+    if (this.#sight.isWhole) this.#others?.judge(key, before, after, cause);
   }
 
-  #judged(key: string, { copies }: KeyState, write: Write, cause: RecordedEvent): Write {
+  #judged(key: string, { copies }: KeyState, write: Write, cause: RecordedEvent): Write | undefined {
     const { asked, acknowledged, isListed, gone = later(cause, write.harm) } = write;
     if (copies.some(({ versions }) => isAmong(write, versions))) {
       if (isListed) this.#parts.findings.withdrawLoss(asked);
@@ -216,6 +222,7 @@ export class Copies implements Watcher {
     if (acknowledged === undefined) return { ...write, gone };
     const isDoubted = !write.isDiscarded && this.#flights.mayCarry(key, asked.at, gone.at);
     if (isDoubted) this.#doubted.set(key, gone);
+    else if (this.#others?.takesOver(key, write) === true) return undefined;
     else this.#parts.findings.loss(asked, acknowledged, gone);
     return { ...write, gone, isListed: !isDoubted };
   }

@@ -64,17 +64,7 @@ export function checkDurability(writes: readonly WrittenVersion[], states: reado
   );
 }
 
-/** The acknowledged puts that are gone although no write that had seen them replaced them. */
-export function lostWrites(
-  writes: readonly WrittenVersion[],
-  states: readonly FinalState[],
-): readonly Operation[] {
-  return [...missing(writes, states)].flatMap(({ write, fate }) =>
-    fate === "lost" ? [write.operation] : [],
-  );
-}
-
-/** The same with the deletes that are undone, and with the writes whose fate is in doubt. */
+/** The acknowledged puts that are lost or in doubt, and the deletes that are undone. */
 export const missingWrites = (
   writes: readonly WrittenVersion[],
   states: readonly FinalState[],

@@ -2,7 +2,7 @@
  * Lost writes and stale reads: that there are none, or how many there are in a demonstration that breaks a promise. Dots
  * find them. What dots do not find counts only if there is no reason to doubt them (./doubts).
  */
-import { checkDurability, lostWrites } from "../../checks/durability.ts";
+import { checkDurability, missingWrites } from "../../checks/durability.ts";
 import { checkFreshReads, staleReads } from "../../checks/fresh-reads.ts";
 import type { Operation, Verdict } from "../../../../checks/types.ts";
 import { did } from "../../../../checks/describe.ts";
@@ -92,11 +92,13 @@ interface Count {
   readonly range: Range;
   readonly key: string | undefined;
   readonly operations: readonly Operation[];
+  /** So many more may count. */
+  readonly open?: number;
 }
 
 /** If the dots are doubted, their count is only the least that there is. */
 function judgeCount(
-  { words, found, range, key, operations }: Count,
+  { words, found, range, key, operations, open = 0 }: Count,
   subject: Subject,
   readers: Readers,
 ): ExpectationResult {
@@ -111,7 +113,7 @@ function judgeCount(
   const [doubt] = doubts;
   return result(
     words,
-    verdictOn(range, least, doubt === undefined ? 0 : Infinity),
+    verdictOn(range, least, doubt === undefined ? open : Infinity),
     `${found}${inShort(operations)}${doubt === undefined ? "" : ` There may be more. ${doubt.found}`}`,
     proofOf([...operations, ...(doubt?.proof ?? [])], subject),
   );
@@ -125,9 +127,13 @@ export const judgeLostWrites: Judge<"lost-writes"> = ({ key, ...numbers }, subje
     return result(words, "unknown", "No write was acknowledged.");
   }
   if (subject.running.length === 0) return result(words, "unknown", "No node was running at the end.");
-  const lost = lostWrites(writtenVersions(subject), subject.running).filter(isOf(key));
-  const found = `${plural(lost.length, "acknowledged write")} lost.`;
-  return judgeCount({ words, found, range, key, operations: lost }, subject, "final read");
+  const missing = missingWrites(writtenVersions(subject), subject.running);
+  const withFate = (wanted: string): Operation[] =>
+    missing.flatMap(({ write, fate }) => (fate === wanted ? write.operation : [])).filter(isOf(key));
+  const [lost, open] = [withFate("lost"), withFate("doubtful").length];
+  const doubt = ` Another ${open} ${open === 1 ? "is" : "are"} gone, but a write without a response may have replaced ${open === 1 ? "it" : "them"}.`;
+  const found = `${open === 0 ? "" : "At least "}${plural(lost.length, "acknowledged write")} lost.${open === 0 ? "" : doubt}`;
+  return judgeCount({ words, found, range, key, operations: lost, open }, subject, "final read");
 };
 
 export const judgeStaleReads: Judge<"stale-reads"> = ({ key, ...numbers }, subject) => {

@@ -19,6 +19,7 @@ import { isWrite } from "../../../../scenario/expectations/clients.ts";
 import { perSubject } from "../../../../scenario/expectations/subject.ts";
 import type { Subject } from "./subject.ts";
 import { detailOf, fieldOf, isLocal } from "../../../../events/typed.ts";
+import { partsOf } from "../../trace/replicas/contexts.ts";
 import { writeIdOf, writeIdOfToken } from "../../trace/replicas/executions.ts";
 
 /** The puts, gets and deletes in the order of invocation, each with its operation in the history. */
@@ -48,10 +49,28 @@ export function requestedVersions(subject: Subject): readonly WrittenVersion[] {
     tracedWrites(subject).find((write) => write.dot === dot)?.overwrote;
   return writesOf(subject).map(({ operation, record }): WrittenVersion => {
     const answered = record.answer?.ok === true ? record.answer : null;
-    const seen = answered?.repeated === true ? overwroteFirst(answered.dots?.[0]) : answered?.context;
-    return { operation, dot: answered?.dots?.[0] ?? null, overwrote: contextOf(record) ?? seen ?? null };
+    const dot = answered?.dots?.[0];
+    const overwrote =
+      contextOf(record) ??
+      recordedContexts(subject).get(dot) ??
+      (answered?.repeated === true ? overwroteFirst(dot) : answered?.context);
+    return { operation, dot: dot ?? null, overwrote: overwrote ?? null };
   });
 }
+
+/**
+ * By dot, what each coordinator says that its write had seen. A write that reads first replaces only what it found then,
+ * while the context of its answer also covers the siblings that have come since.
+ */
+const recordedContexts = perSubject(({ record }: Subject) => {
+  const contexts = new Map<string | undefined, VectorClock>();
+  for (const event of record.events) {
+    const { dot, context } = detailOf(event, "stored");
+    if (dot !== undefined && context !== undefined)
+      contexts.set(dot, Object.fromEntries(context.map(partsOf)));
+  }
+  return contexts;
+});
 
 const contextOf = ({ call: { request } }: CallRecord) =>
   request.kind === "data" ? request.context : undefined;

@@ -67,7 +67,7 @@ export const storeExpectations = {
     "A read has seen each write that was acknowledged before it began: the promise of R + W > N.",
   ),
   "lost-writes": ofKey.describe(
-    "The number of acknowledged writes that are gone, although no write that had seen them replaced them.",
+    "The number of acknowledged puts of eventual keys that are gone at the end, although no write that had seen them replaced them. The outline also counts lost deletes, and losses that a later write hides.",
   ),
   "stale-reads": ofKey.describe(
     "The number of reads that missed a write that was acknowledged before they began.",

@@ -11,7 +11,7 @@ import { type Acknowledged, acknowledgedOf, replacedWritesMax } from "../../../.
 import type { Table } from "../../../../trace/outline/journal.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
 import { Recent } from "../../../../trace/outline/recent.ts";
-import { writeIdOf } from "../replicas/executions.ts";
+import { writeIdOf, writeIdOfToken } from "../replicas/executions.ts";
 
 export interface Made {
   readonly dot: string;
@@ -63,6 +63,14 @@ export class MadeVersions implements Watcher {
     this.#versions.replace(number, { ...made, ...change });
   }
 
+  /** Whether a client has sent this write again under its token, perhaps much later, and made another version. */
+  hasTwin(key: string, { dot, writeId }: Made, isWanted: (twin: Made) => boolean = () => true): boolean {
+    if (writeId?.startsWith(writeIdOfToken("")) !== true) return false;
+    return (
+      this.search(key, (each) => each.writeId === writeId && each.dot !== dot && isWanted(each)) !== undefined
+    );
+  }
+
   take(event: RecordedEvent): void {
     const { name, key, request, type, op } = event;
     if (isLab(event, "request-failed")) return this.#abandoned(keyAsked(event) ?? "");
@@ -109,6 +117,7 @@ export class MadeVersions implements Watcher {
     if (dot === undefined || request?.status !== "ok") return;
     const found = this.search(key, (made) => made.dot === dot);
     if (found === undefined || found[1].acknowledged !== undefined) return;
+    if (this.hasTwin(key, found[1], ({ acknowledged }) => acknowledged !== undefined)) return;
     const acknowledged = acknowledgedOf(request.asked, reply);
     this.change(found, { acknowledged });
     this.onAcknowledged(dot, acknowledged);

@@ -70,7 +70,7 @@ export const storeOutliner: Outliner = {
   watchers(parts) {
     const made = new MadeVersions(parts);
     const replaced = new ReplacedWrites(parts, made);
-    const copies = new Copies(parts, ({ name }) => carriers.has(name), replaced.judge.bind(replaced));
+    const copies = new Copies(parts, ({ name }) => carriers.has(name), replaced);
     const executions = new RecentExecutions(parts);
     return [
       made,

@@ -6,7 +6,7 @@
  * the key's earlier ones. A delete always explains why its values are gone, and is itself lost if one of them is back.
  */
 import type { RecordedEvent } from "../../../../events/event.ts";
-import type { KeyState, Write } from "../../../../trace/outline/copies.ts";
+import type { KeyState, LossJudge, Write } from "../../../../trace/outline/copies.ts";
 import type { Table } from "../../../../trace/outline/journal.ts";
 import type { Parts } from "../../../../trace/outline/kind.ts";
 import { isSeen, merged, partsOf } from "../replicas/contexts.ts";
@@ -64,7 +64,7 @@ function fatesOf(versions: Iterable<Numbered>, held: Set<string>, suspects?: rea
   return { kept, gone: gone.filter(isGone), isLimited };
 }
 
-export class ReplacedWrites {
+export class ReplacedWrites implements LossJudge {
   readonly #findings: Parts["findings"];
   readonly #made: MadeVersions;
   /** For each key that has had a loss: the number of its newest version then. */
@@ -76,7 +76,14 @@ export class ReplacedWrites {
     this.#harmed = journal.table();
   }
 
-  /** Takes each change of a key. `cause` is to blame for the copies that `after` lacks. */
+  /** A write with several versions survives in any of them, also in one that was replaced long ago. */
+  takesOver(key: string, { versions }: Write): boolean {
+    const found = this.#made.search(key, ({ dot }) => dot === versions[0]);
+    if (found === undefined || !this.#made.hasTwin(key, found[1])) return false;
+    this.#harm(key);
+    return true;
+  }
+
   judge(key: string, before: KeyState, after: KeyState, cause: RecordedEvent): void {
     const fresh = this.#follow(key, before, after);
     const harmedAt = this.#harmed.get(key);

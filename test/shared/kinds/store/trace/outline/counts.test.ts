@@ -132,3 +132,40 @@ it("begins a phase with a forced recovery, and lists each write that it loses at
     2,
   ]);
 });
+
+it("does not take a sibling for deleted that came while the delete was reading", () => {
+  const judged = (...last: object[]) =>
+    playedSource({
+      name: "a slow delete",
+      rarePaths: false,
+      cluster: { nodes: ["A", "B", "C"], r: 1, w: 1 },
+      steps: [
+        { do: { put: { node: "C", key: "k", value: "old" } } },
+        { at: "1s", do: { isolate: "C" } },
+        { background: true, do: { delete: { node: "C", key: "k", client: "slow" } } },
+        { after: "100ms", do: { put: { node: "C", key: "k", value: "new" } } },
+        ...last,
+      ],
+      expect: [{ "no-lost-writes": true }],
+    }).verdict.verdict;
+  expect(judged({ at: "3s", do: { heal: "all" } })).toBe("holds");
+  expect(judged({ at: "3s", do: [{ kill: "C" }, { wipe: "C" }, { heal: "all" }, { restart: "C" }] })).toBe(
+    "violated",
+  );
+});
+
+it("keeps a write whose retry has survived on the other side", async () => {
+  const lab = await started();
+  await lab.call("partition.make", { kind: "isolate", node: "node-3" });
+  const write = (node: string, token: string) =>
+    lab.call("data.put", { node, key: token, value: token, token, context: {} });
+  await write("node-1", "kept");
+  for (let count = 0; count < 12; count++)
+    await lab.call("data.put", { node: "node-1", key: "kept", value: `v${count}` });
+  await write("node-3", "kept");
+  await lab.call("node.kill", { node: "node-3" });
+  await lab.call("node.wipe", { node: "node-3" });
+  await lab.pass(7_000);
+  expect(lostIn(lab.recorded())).toEqual([]);
+  await expectCounts(lab, { lost: 0, stale: 0 });
+});
