@@ -140,7 +140,6 @@ it("does not take a sibling for deleted that came while the delete was reading",
       rarePaths: false,
       cluster: { nodes: ["A", "B", "C"], r: 1, w: 1 },
       steps: [
-        { do: { put: { node: "C", key: "k", value: "old" } } },
         { at: "1s", do: { isolate: "C" } },
         { background: true, do: { delete: { node: "C", key: "k", client: "slow" } } },
         { after: "100ms", do: { put: { node: "C", key: "k", value: "new" } } },
