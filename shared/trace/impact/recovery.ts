@@ -6,7 +6,7 @@
  * their ends, because failures take longer, so that the newest ones of a live session are missing yet.
  *
  * An overload that fails a fifth of the requests may end with some successes by chance. So after several failures, the
- * successes must be too many for that. If they are not, it has not recovered if at least one request in 100 failed,
+ * successes must be too many for that. If they are not, it has not recovered if at least 3 % of the requests failed,
  * up to the last tenth of the phase. Otherwise nothing is said.
  */
 import type { TimeMs } from "../../ids.ts";
@@ -34,7 +34,7 @@ interface Figures {
 const streak = 20;
 const isolatedMax = 2;
 const persistingMin = 5;
-const steadyShareMin = 0.01;
+const steadyShareMin = 0.03;
 /** So many requests must have followed before a recovery is claimed. */
 const successesMin = 10;
 /** At the earlier share of failures, the successes after them must be less likely than this. */

@@ -50,6 +50,7 @@ it.each([
   ["too few requests have followed", figures(bad(2) + ok(5))],
   ["the successes may be chance", figures(`x${ok(15)}`.repeat(6) + ok(20))],
   ["every 25th of a few requests fails", figures(`x${ok(24)}`.repeat(5))],
+  ["a short queue rejects one request in 70, as it always does", figures(`x${ok(69)}`.repeat(40))],
   ["a few failures lie far apart", figures(`${bad(5)}${ok(3_000)}x.x${ok(300)}`)],
   ["requests may be missing", { ...figures(ok(50)), witness: "node" }],
 ])("says nothing when %s", (_, after) => {
