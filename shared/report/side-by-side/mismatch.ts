@@ -6,8 +6,8 @@ import type { Figures } from "../../trace/impact/figures.ts";
 import { describeMs, describePercent, percentFrom } from "../../trace/impact/table.ts";
 
 const factorMax = 1.5;
-/** Simulated nodes take no CPU time, so latencies always differ by up to about this much. */
-const noiseMs = 200;
+/** Simulated nodes take no CPU time, and one stall of a real machine sets the p99 of a short phase. */
+const noiseMs = 500;
 
 /** The same phase, or the whole run, in the recording and under each seed. */
 export interface Compared {

@@ -2,8 +2,9 @@
  * Whether and when the clients' requests stopped failing. It is measured within one phase, from its beginning.
  *
  * A failure is isolated if the 20 requests before it succeeded. Two such failures do not prolong a recovery, or one slow
- * flush would. A third shows that the failures have not ended. A cluster has not recovered if a quarter of the last 20 requests to end have failed. They are taken by
- * their ends, because failures take longer, so that the newest ones of a live session are missing yet.
+ * flush would. A third shows that the failures have not ended. A cluster has not recovered if a quarter of the last 20
+ * requests to end have failed. They are taken by their ends, because failures take longer, so that the newest ones of a
+ * live session are missing yet.
  *
  * An overload that fails a fifth of the requests may end with some successes by chance. So after several failures, the
  * successes must be too many for that. If they are not, it has not recovered if at least 3 % of the requests failed,
