@@ -133,24 +133,23 @@ it("begins a phase with a forced recovery, and lists each write that it loses at
   ]);
 });
 
-it("does not take a sibling for deleted that came while the delete was reading", () => {
-  const judged = (...last: object[]) =>
-    playedSource({
-      name: "a slow delete",
-      rarePaths: false,
-      cluster: { nodes: ["A", "B", "C"], r: 1, w: 1 },
-      steps: [
-        { at: "1s", do: { isolate: "C" } },
-        { background: true, do: { delete: { node: "C", key: "k", client: "slow" } } },
-        { after: "100ms", do: { put: { node: "C", key: "k", value: "new" } } },
-        ...last,
-      ],
-      expect: [{ "no-lost-writes": true }],
-    }).verdict.verdict;
-  expect(judged({ at: "3s", do: { heal: "all" } })).toBe("holds");
-  expect(judged({ at: "3s", do: [{ kill: "C" }, { wipe: "C" }, { heal: "all" }, { restart: "C" }] })).toBe(
-    "violated",
-  );
+it.each([
+  ["holds", []],
+  ["violated", [{ kill: "C" }, { wipe: "C" }, { restart: "C" }]],
+])("does not take a sibling for deleted that came while the delete was reading: %s", (verdict, faults) => {
+  const run = playedSource({
+    name: "a slow delete",
+    rarePaths: false,
+    cluster: { nodes: ["A", "B", "C"], r: 1, w: 1 },
+    steps: [
+      { at: "1s", do: { isolate: "C" } },
+      { background: true, do: { delete: { node: "C", key: "k", client: "slow" } } },
+      { after: "100ms", do: { put: { node: "C", key: "k", value: "new" } } },
+      { at: "3s", do: [...faults, { heal: "all" }] },
+    ],
+    expect: [{ "no-lost-writes": true }],
+  });
+  expect(run.verdict.verdict).toBe(verdict);
 });
 
 it("keeps a write whose retry has survived on the other side", async () => {
