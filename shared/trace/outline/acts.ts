@@ -27,7 +27,7 @@ export interface Act {
   readonly isUntimed?: boolean;
   /** Whether it is a step of a demonstration, where its kind does not tell. */
   readonly isChosen?: boolean;
-  /** An operator's act that is no fault, and changes no setting in force. It begins a phase. */
+  /** An operator's act that is neither a fault nor a change of a setting in force. It begins a phase. */
   readonly isOperation?: true;
 }
 
